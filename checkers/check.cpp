@@ -40,24 +40,24 @@ class SearchedProperty final : public PropertyChecker {
 public:
     using Search = std::function<Findings(const RunState&)>;
 
-    SearchedProperty(Search search, Answers when) : search_(std::move(search)), answers_(when) {}
+    SearchedProperty(Search search, Decides when) : search_(std::move(search)), decides_(when) {}
     Findings finish(const RunState& run) override { return search_(run); }
-    Answers answers() const override { return answers_; }
+    Decides decides() const override { return decides_; }
 
 private:
     Search search_;
-    Answers answers_;
+    Decides decides_;
 };
 
 /// Adds an explanation to each stall. If the brokers still
 /// deny access to the consumer, the explanation is the reason for that denial.
-void name_refusals(Findings& findings, const RunState& run) {
+void name_rejections(Findings& findings, const RunState& run) {
     if (!run.healing().ended) return;
     for (Violation& stall : findings.stalls) {
         for (const ConsumerSetup& consumer : run.setup().consumers) {
             const std::string group = consumer.membership ? consumer.membership->group : "";
-            const auto why = run.access_refusals().why_refused(consumer.name, run.processes(),
-                                                               run.healing().ended_at);
+            const auto why = run.access_rejections().why_rejected(consumer.name, run.processes(),
+                                                                  run.healing().ended_at);
             if (group != stall.scope.group || !why) continue;
             stall.append_to_summary("; " + *why);
             break;
@@ -213,10 +213,10 @@ void CheckerSet::add_checkers() {
     add(std::make_unique<AclsSurvive>(run_));
     router_.add(exposure_);
     router_.add(subjects_);
-    const auto add_search = [this](SearchedProperty::Search search, Answers answers) {
-        checkers_.push_back(std::make_unique<SearchedProperty>(std::move(search), answers));
+    const auto add_search = [this](SearchedProperty::Search search, Decides decides) {
+        checkers_.push_back(std::make_unique<SearchedProperty>(std::move(search), decides));
     };
-    add_search(check_commit_monotonic, Answers::kAfterSearch);
+    add_search(check_commit_monotonic, Decides::kAfterSearch);
     for (const Property property : white_box_properties()) {
         checkers_.push_back(
             std::make_unique<WhiteBoxProperty>(property, white_box_, exposure_, subjects_));
@@ -224,17 +224,17 @@ void CheckerSet::add_checkers() {
     const auto with_groups = [this](auto check) {
         return [this, check](const RunState& run) { return check(run, groups_); };
     };
-    add_search(with_groups(check_at_least_once), Answers::kOnlyAtTheEnd);
-    add_search(with_groups(check_at_most_once), Answers::kAfterSearch);
-    add_search(with_groups(check_exactly_once), Answers::kOnlyAtTheEnd);
-    add_search(with_groups(check_orderly_handover), Answers::kAfterSearch);
-    add_search(check_atomicity, Answers::kOnlyAtTheEnd);
-    add_search(check_read_committed, Answers::kAfterSearch);
-    add_search(check_no_phantom, Answers::kAfterSearch);
-    add_search(check_no_skip, Answers::kAfterSearch);
-    add_search(check_offset_stable, Answers::kAfterSearch);
-    add_search(check_partition_order, Answers::kAfterSearch);
-    add_search(check_producer_order, Answers::kAfterSearch);
+    add_search(with_groups(check_at_least_once), Decides::kOnlyAtTheEnd);
+    add_search(with_groups(check_at_most_once), Decides::kAfterSearch);
+    add_search(with_groups(check_exactly_once), Decides::kOnlyAtTheEnd);
+    add_search(with_groups(check_orderly_handover), Decides::kAfterSearch);
+    add_search(check_atomicity, Decides::kOnlyAtTheEnd);
+    add_search(check_read_committed, Decides::kAfterSearch);
+    add_search(check_no_phantom, Decides::kAfterSearch);
+    add_search(check_no_skip, Decides::kAfterSearch);
+    add_search(check_offset_stable, Decides::kAfterSearch);
+    add_search(check_partition_order, Decides::kAfterSearch);
+    add_search(check_producer_order, Decides::kAfterSearch);
     for (const auto& checker : checkers_) {
         checker->set_alarm(std::bind_front(&CheckerSet::on_violation, this));
     }
@@ -261,7 +261,7 @@ void CheckerSet::on_logged(const sim::Event& event) {
 }
 
 void CheckerSet::on_violation(Property property, const Violation& violation) {
-    if (is_broken_ || !options_.on_violation || !contract_.of(property, violation).is_promised())
+    if (is_broken_ || !options_.on_violation || !contract_.of(property, violation).is_guaranteed())
         return;
     if (!attribution_.cause_of(violation)) attribution_.observe({violation.anomaly});
     is_broken_ = !attribution_.cause_of(violation);
@@ -284,7 +284,7 @@ void CheckerSet::observe_causes(const std::vector<Findings>& all) {
     for (const Findings& findings : all) {
         findings.for_each_violation([&](const Violation& each) {
             if (!wanted.contains(each.anomaly) &&
-                contract_.of(findings.property, each).is_promised())
+                contract_.of(findings.property, each).is_guaranteed())
                 wanted = wanted | Anomalies{each.anomaly};
         });
     }
@@ -299,13 +299,13 @@ std::vector<PropertyVerdict> CheckerSet::decide(const std::vector<Findings>& all
     return properties;
 }
 
-PromiseOfIncident CheckerSet::promise_of_incident(const Decision& decision) const {
+IsIncidentGuaranteed CheckerSet::is_incident_guaranteed(const Decision& decision) const {
     return [this, &decision](const Incident& incident) {
         const Property property =
             setup_.pipeline(ledger_.group_name(incident.group)) ? Property::kExactlyOnce
             : incident.anomaly == GroupAnomaly::kRepeated       ? Property::kAtMostOnce
                                                                 : Property::kAtLeastOnce;
-        return decision.promise_broken_by(property, violation_of(incident, run_));
+        return decision.guarantee_broken_by(property, violation_of(incident, run_));
     };
 }
 
@@ -324,7 +324,7 @@ const std::vector<Findings>& CheckerSet::findings() {
             without_nodes.discard_unfounded(each);
             without_nodes.question_final_read(each);
         }
-        name_refusals(each, run_);
+        name_rejections(each, run_);
     }
     if (!setup_.sees_nodes)
         std::erase_if(findings_, [](const Findings& each) { return needs_nodes(each.property); });
@@ -374,9 +374,9 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
 void CheckerSet::count(Verdict& verdict, const Decision& decision, OutsideEvidence& outside) const {
     verdict.has_unscoped_caveat =
         std::ranges::count(attribution_.occurrences(), Scope(), &Occurrence::scope) > 0;
-    const PromiseOfIncident promise_of = promise_of_incident(decision);
-    verdict.groups = groups_.summaries(run_, promise_of);
-    verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
+    const IsIncidentGuaranteed guaranteed_for = is_incident_guaranteed(decision);
+    verdict.groups = groups_.summaries(run_, guaranteed_for);
+    verdict.pipelines = summaries_of_pipelines(groups_, run_, guaranteed_for);
     verdict.readers =
         reader_accounts(impact_collector_.evidence(run_), groups_,
                         verdict.clients ? verdict.clients->groups : std::vector<RealGroup>());
@@ -411,7 +411,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     ledger_.begin_provisional();
     std::vector<Findings> findings{offsets_survive_.finish(run_)};
     for (const auto& checker : checkers_) {
-        if (checker->answers() <= (earlier ? Answers::kAtOnce : Answers::kAfterSearch))
+        if (checker->decides() <= (earlier ? Decides::kAtOnce : Decides::kAfterSearch))
             findings.push_back(checker->finish(run_));
     }
     observe_causes(findings);
@@ -421,7 +421,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     Verdict known{.properties = decide(findings, decision)};
     for (const Findings& each : outside.findings)
         known.properties.push_back(decision.verdict_on(each));
-    VerdictSoFar answer;
+    VerdictSoFar response;
     for (const PropertyRow& row : all_properties()) {
         if (known.find(row.name) || row.category == PropertyCategory::kShare) continue;
         if (row.category == PropertyCategory::kApp && !setup_.has_real_clients) continue;
@@ -429,9 +429,9 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
             known.properties.push_back(*kept);
             continue;
         }
-        answer.awaiting_end.push_back(decision.verdict_on({.property = row.property}));
-        answer.awaiting_end.back().status = Status::kUndecided;
-        answer.awaiting_end.back().summary = "it is decided at the end of the run";
+        response.awaiting_end.push_back(decision.verdict_on({.property = row.property}));
+        response.awaiting_end.back().status = Status::kUndecided;
+        response.awaiting_end.back().summary = "it is decided at the end of the run";
     }
     // Until the plan has ended, an expected violation may still occur, and a limit may still get
     // something to measure.
@@ -439,7 +439,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
         const PropertyVerdict* property = known.find(each.property);
         return !property || (!outside.is_complete && property->status != Status::kViolated);
     });
-    Verdict& verdict = answer.verdict;
+    Verdict& verdict = response.verdict;
     verdict = sum_up(std::move(known.properties), std::move(required.expectations));
     verdict.is_strict = required.is_strict;
     verdict.time_zero = run_.time_zero();
@@ -456,7 +456,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     attribution_.keep_first(occurrences);
     groups_.forget();
     ledger_.end_provisional();
-    return answer;
+    return response;
 }
 
 void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
@@ -470,7 +470,7 @@ void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
         verdict.groups = earlier->groups;
         impact.repeated = earlier->run_impact.repeated;
     } else {
-        verdict.groups = groups_.summaries(run_, promise_of_incident(decision));
+        verdict.groups = groups_.summaries(run_, is_incident_guaranteed(decision));
         for (const Duplicate& each : find_duplicates(ledger_))
             impact.repeated += each.is_first && !each.read_span ? 1 : 0;
     }

@@ -98,7 +98,7 @@ private:
     void observe_causes(const std::vector<Findings>& all);
     std::vector<PropertyVerdict> decide(const std::vector<Findings>& all,
                                         const Decision& decision) const;
-    PromiseOfIncident promise_of_incident(const Decision& decision) const;
+    IsIncidentGuaranteed is_incident_guaranteed(const Decision& decision) const;
     void count(Verdict& verdict, const Decision& decision, OutsideEvidence& outside) const;
     void count_so_far(Verdict& verdict, const Decision& decision, const Verdict* earlier) const;
 

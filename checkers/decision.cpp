@@ -57,8 +57,8 @@ void name_final_reads(std::string& text) {
 }  // namespace
 
 Decision::Judged Decision::judge(Property property, const Violation& violation) const {
-    Judged judged{{}, contract_.of(property, violation), nullptr, Severity::kNotPromised};
-    if (!judged.guarantee.is_promised()) {
+    Judged judged{{}, contract_.of(property, violation), nullptr, Severity::kNotGuaranteed};
+    if (!judged.guarantee.is_guaranteed()) {
         if (!violation.own_cause.empty()) judged.guarantee.reason = violation.own_cause;
         return judged;
     }
@@ -73,13 +73,13 @@ Decision::Judged Decision::judge(Property property, const Violation& violation) 
                       : caveat.is_open()                 ? Severity::kOpen
                                                          : Severity::kKafkaBug;
     judged.guarantee = {
-        judged.severity == Severity::kWithinLimits ? Promise::kNone : Promise::kPromised,
+        judged.severity == Severity::kWithinLimits ? Guaranteed::kNo : Guaranteed::kYes,
         judged.cause->cause.text};
     return judged;
 }
 
-Promise Decision::promise_broken_by(Property property, const Violation& violation) const {
-    return judge(property, violation).guarantee.promise;
+Guaranteed Decision::guarantee_broken_by(Property property, const Violation& violation) const {
+    return judge(property, violation).guarantee.guaranteed;
 }
 
 PropertyVerdict Decision::verdict_on(const Findings& findings) const {
@@ -87,9 +87,9 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         findings.guarantee ? *findings.guarantee
         : findings.lacks.empty()
             ? contract_.of(findings.property)
-            : not_promised("the cluster runs without " + std::string(findings.lacks));
+            : not_guaranteed("the cluster runs without " + std::string(findings.lacks));
     PropertyVerdict verdict{.name = std::string(to_string(findings.property)),
-                            .promise = guarantee.promise,
+                            .guaranteed = guarantee.guaranteed,
                             .reason = std::move(guarantee.reason),
                             .status = findings.was_tested ? Status::kHeld : Status::kVacuous,
                             .exposure = findings.exposure};
@@ -100,7 +100,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         Judged judged = judge(findings.property, violation);
         CHECKER_ASSERT(violation.describe, "a violation can be described");
         CHECKER_ASSERT(violation.cases >= 0, "no number of cases is negative");
-        has_unexplained |= judged.guarantee.is_promised() && !judged.cause;
+        has_unexplained |= judged.guarantee.is_guaranteed() && !judged.cause;
         verdict.cases += violation.cases;
         if (judged.cause && !sim::contains(verdict.caveats, judged.cause->caveat)) {
             verdict.caveats.push_back(judged.cause->caveat);
@@ -112,7 +112,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         worst = std::move(judged);
         worst->describe = violation.describe;
         verdict.acks = violation.acks;
-        if (worst->severity != Severity::kNotPromised || violation.anomaly != Anomaly::kLostWrite)
+        if (worst->severity != Severity::kNotGuaranteed || violation.anomaly != Anomaly::kLostWrite)
             return;
         // A weak setting must not hide a fault against which no setting protects.
         const Occurrence* other = attribution_.cause_of(violation);
@@ -120,7 +120,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
             worst->guarantee.reason += ". In addition, " + other->cause.text;
     });
     std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
-    if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {
+    if (worst && (worst->guarantee.is_guaranteed() || !findings.reports_doubts_first)) {
         report(*worst, verdict);
         verdict.anomalies.assign(anomalies.begin(), anomalies.end());
     } else if (const std::vector<Violation> doubts = doubts_in(findings); !doubts.empty()) {
@@ -128,15 +128,15 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     } else if (!findings.stalls.empty()) {
         // The liveness guarantee reports the stall, so the pending records decide nothing.
         report_doubts(findings.property, findings.stalls, verdict);
-        verdict.promise = Promise::kNone;
+        verdict.guaranteed = Guaranteed::kNo;
         verdict.reason = attribution_.cause_of(findings.stalls.front())->cause.text;
     } else if (!findings.cannot_tell.empty()) {
         verdict.status = Status::kUndecided;
-        verdict.promise = Promise::kNone;
+        verdict.guaranteed = Guaranteed::kNo;
         verdict.summary = verdict.reason = findings.cannot_tell;
     }
     CHECKER_ASSERT(!has_unexplained || (verdict.status == Status::kViolated &&
-                                        verdict.promise == Promise::kPromised && !verdict.caveat),
+                                        verdict.guaranteed == Guaranteed::kYes && !verdict.caveat),
                    "no known cause or doubt hides a broken promise that is unexplained");
     name_final_reads(verdict.summary);
     name_final_reads(verdict.reason);
@@ -145,7 +145,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
 
 void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
     verdict.status = Status::kViolated;
-    verdict.promise = worst.guarantee.promise;
+    verdict.guaranteed = worst.guarantee.guaranteed;
     verdict.reason = worst.guarantee.reason;
     worst.describe(verdict);
     if (!worst.cause) return;
@@ -171,14 +171,14 @@ std::vector<Violation> Decision::doubts_in(const Findings& findings) const {
 /// such doubt, describes the first doubt in the list.
 void Decision::report_doubts(Property property, const std::vector<Violation>& doubts,
                              PropertyVerdict& verdict) const {
-    const auto is_promised = [&](const Violation& each) {
-        return contract_.of(property, each).is_promised();
+    const auto is_guaranteed = [&](const Violation& each) {
+        return contract_.of(property, each).is_guaranteed();
     };
-    const auto* promised = sim::find_where(doubts, is_promised);
-    const Violation& doubt = promised ? *promised : doubts.front();
+    const auto* guaranteed = sim::find_where(doubts, is_guaranteed);
+    const Violation& doubt = guaranteed ? *guaranteed : doubts.front();
     Guarantee guarantee = contract_.of(property, doubt);
     verdict.status = Status::kUndecided;
-    verdict.promise = guarantee.promise;
+    verdict.guaranteed = guarantee.guaranteed;
     verdict.reason = std::move(guarantee.reason);
     verdict.cases = 0;
     for (const Violation& each : doubts) {

@@ -25,12 +25,12 @@ public:
     PropertyVerdict verdict_on(const Findings& findings) const;
     /// Returns whether Kafka promises that this violation does not happen. The result depends on
     /// the configuration and on the cause of the violation.
-    Promise promise_broken_by(Property property, const Violation& violation) const;
+    Guaranteed guarantee_broken_by(Property property, const Violation& violation) const;
 
 private:
     /// The least severe value comes first.
     enum class Severity : std::uint8_t {
-        kNotPromised,  // Kafka does not give the guarantee with this configuration.
+        kNotGuaranteed,  // Kafka does not give the guarantee with this configuration.
         /// The cause is a limit of Kafka, or a fault that Kafka does not claim to tolerate.
         kWithinLimits,
         kAllowed,

@@ -27,13 +27,13 @@ EffectKind effect_of_impact(Impact impact) {
 /// Returns the effects in the first line of a report.
 std::vector<EffectKind> leading_effects(const Verdict& verdict, const EffectSizes& sizes) {
     const Lead lead = lead_of(verdict);
-    const bool is_of_service =
+    const bool concerns_service =
         lead.limit || lead.is_disruption() || lead.kind == Lead::Kind::kOutage;
-    if (!is_of_service && lead.impact) return {effect_of_impact(lead.impact->impact)};
+    if (!concerns_service && lead.impact) return {effect_of_impact(lead.impact->impact)};
     if (lead.limit) return {EffectKind::kExceededLimits};
     std::vector<EffectKind> kinds;
     for (const EffectKind kind : kEffectKinds) {
-        if (is_of_service && kind >= EffectKind::kRestartLoops && is_problem(kind, sizes))
+        if (concerns_service && kind >= EffectKind::kRestartLoops && is_problem(kind, sizes))
             kinds.push_back(kind);
     }
     if (kinds.size() > 1) std::erase(kinds, EffectKind::kAbandonedSends);
@@ -76,7 +76,7 @@ EffectSizes measure_effects(const Verdict& verdict) {
         size = std::max(size, each.records);
     }
     for (const PropertyVerdict& each : verdict.properties)
-        sizes[kViolations] += each.has_violation() && each.promise == Promise::kPromised;
+        sizes[kViolations] += each.has_violation() && each.guaranteed == Guaranteed::kYes;
     sizes[kRestartLoops] =
         std::ssize(impact.restarting_nodes) + std::ssize(impact.restarting_consumers);
     sizes[kStoppedClients] = std::ssize(impact.stopped_clients);

@@ -49,7 +49,7 @@ Found worst_guarantee(const Verdict& verdict, auto is_wanted) {
 template <bool kHasKnownCause>
 Found broken_guarantee(const Verdict& verdict) {
     Found lead = worst_guarantee(verdict, [&](const PropertyVerdict& each) {
-        return each.status == Status::kViolated && each.promise == Promise::kPromised &&
+        return each.status == Status::kViolated && each.guaranteed == Guaranteed::kYes &&
                !verdict.is_accepted(each) && (each.caveat != nullptr) == kHasKnownCause;
     });
     if (lead) lead->kind = kBroken;

@@ -57,7 +57,7 @@ std::vector<Objection> objections_to(const Verdict& verdict) {
     for (const PropertyVerdict& each : verdict.properties) {
         if (each.status != Status::kViolated || verdict.is_accepted(each)) continue;
         const Expectation* expectation = expectation_of(verdict, each);
-        if (expectation || each.promise == Promise::kPromised)
+        if (expectation || each.guaranteed == Guaranteed::kYes)
             all.push_back({kViolated, &each, expectation});
     }
     for (const Expectation& each : verdict.expectations) {
@@ -85,7 +85,7 @@ std::vector<Objection> objections_to(const Verdict& verdict) {
 
 bool is_open(const Verdict& verdict, const PropertyVerdict& property) {
     if (property.status != Status::kUndecided || verdict.is_accepted(property)) return false;
-    return property.promise == Promise::kPromised || expectation_of(verdict, property) ||
+    return property.guaranteed == Guaranteed::kYes || expectation_of(verdict, property) ||
            property.name == to_string(Property::kAckedSurvives);
 }
 
@@ -121,7 +121,7 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
     return sim::find_by(verdict.expectations, property.name, &Expectation::property);
 }
 
-bool has_impact_beyond_refusals(const RunImpact& run_impact) {
+bool has_impact_beyond_rejections(const RunImpact& run_impact) {
     return std::ranges::any_of(
         run_impact.impacts, [](const ImpactTotal& each) { return each.impact <= Impact::kStuck; });
 }

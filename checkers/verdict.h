@@ -33,7 +33,7 @@ enum class Status : std::uint8_t {
 ENUM_NAMES(Status);
 
 /// Whether Kafka gives a guarantee, considering the configuration and Kafka's documented limits.
-enum class Promise : bool { kNone, kPromised };
+enum class Guaranteed : bool { kNo, kYes };
 
 /// The reasons for an event to be in a witness that other code needs to know.
 enum class StepKind : std::uint8_t {
@@ -97,7 +97,7 @@ struct SubjectRange {
 /// (docs/reports.md).
 struct PropertyVerdict {
     std::string name;  // For example, "durability.acked-survives".
-    Promise promise = Promise::kNone;
+    Guaranteed guaranteed = Guaranteed::kNo;
     sim::Sentence
         reason;  // A sentence that explains why Kafka does or does not give the guarantee.
     Status status = Status::kVacuous;
@@ -164,7 +164,7 @@ struct GroupCause {
     /// The kind of cause, such as "crash_before_commit". See docs/reports.md.
     std::string kind = {};
     /// Whether Kafka guarantees that this anomaly does not happen.
-    Promise promise = Promise::kNone;
+    Guaranteed guaranteed = Guaranteed::kNo;
 };
 
 /// The processing rate of a group or pipeline that is behind only because its application is slow.
@@ -404,7 +404,7 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
 
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or if something
 /// is stuck. These are the impacts that make `assize run --strict` fail.
-bool has_impact_beyond_refusals(const RunImpact& run_impact);
+bool has_impact_beyond_rejections(const RunImpact& run_impact);
 
 EffectSizes measure_effects(const Verdict& verdict);
 

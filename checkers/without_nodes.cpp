@@ -28,7 +28,7 @@ bool may_be_hidden_rightly(const Scope& scope, const RunState& run) {
     const auto row = ledger.record_index().offsets(partition).find(scope.offsets.begin);
     if (!row || row->seen_fate != state::TransactionFate::kCommitted) return false;
     const std::uint32_t number = ledger.sends().at(row->send).transaction;
-    return !ledger.transactions().all()[number].is_told(state::Transaction::End::kCommit);
+    return !ledger.transactions().all()[number].is_reported(state::Transaction::End::kCommit);
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ Anomalies WithoutNodes::unexplained_in(const Findings& findings) const {
     Anomalies found;
     findings.for_each_violation([&](const Violation& each) {
         if (found.contains(each.anomaly) || attribution_.cause_of(each)) return;
-        if (contract_.of(findings.property, each).is_promised())
+        if (contract_.of(findings.property, each).is_guaranteed())
             found = found | Anomalies{each.anomaly};
     });
     return found;
@@ -137,7 +137,7 @@ void WithoutNodes::complete(Verdict& verdict) {
     }
     if (is_open) verdict.unknowns.emplace_back("clients alone do not show the result of this run");
     const auto is_unexplained = [&](const PropertyVerdict& each) {
-        return each.status == Status::kViolated && each.promise == Promise::kPromised &&
+        return each.status == Status::kViolated && each.guaranteed == Guaranteed::kYes &&
                !each.caveat && !verdict.is_accepted(each);
     };
     if (std::ranges::any_of(verdict.properties, is_unexplained)) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Generates the structs of events (sim/fact.h) from a table such as model/facts/events.tsv.
+"""Generates the structs of events (sim/event_kind.h) from a table such as model/events/events.tsv.
 
     events.py TABLE FOLDER      writes the headers into FOLDER, and prints their paths
 
@@ -80,7 +80,7 @@ class Header:
             "#pragma once\n",
             *(f"#include <{name}>" for name in STANDARD_HEADERS),
             "",
-            *(f'#include "{path}"' for path in [*self.includes, "sim/fact.h"]),
+            *(f'#include "{path}"' for path in [*self.includes, "sim/event_kind.h"]),
             f"\nnamespace {self.namespace} {{\n",
             "\n".join(map(str, self.parts)).strip(),
             f"\nusing {self.tuple_name} = std::tuple<{', '.join(structs)}>;",

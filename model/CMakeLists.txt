@@ -14,11 +14,11 @@ assize_library(
   zstd::libzstd_shared
   ZLIB::ZLIB)
 
-assize_events(assize_model facts/events.tsv)
+assize_events(assize_model events/events.tsv)
 include(wire/Messages.cmake)
 include(config/Keys.cmake)
 
-assize_precompile(assize_model model/broker/services.h model/facts.h model/metadata/delta.h
+assize_precompile(assize_model model/broker/services.h model/events.h model/metadata/delta.h
                   model/rpc/client.h model/rpc/server.h sim/simulation.h)
 
 assize_unit(assize_model control controller coordinator group transaction znodes zookeeper)

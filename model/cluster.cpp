@@ -27,8 +27,8 @@ constexpr std::int32_t kFirstController = 101;
 constexpr std::string_view kNoScramWithZooKeeper =
     "SCRAM credentials in ZooKeeper are not simulated; use PLAIN, certificates or KRaft";
 
-ClusterError refusal(std::string key, std::string value, std::string_view allowed,
-                     wire::ErrorCode code = wire::ErrorCode::kInvalidConfig) {
+ClusterError rejection(std::string key, std::string value, std::string_view allowed,
+                       wire::ErrorCode code = wire::ErrorCode::kInvalidConfig) {
     std::string message =
         fmt::format("Invalid value {} for {}: allowed is {}", value, key, allowed);
     return {std::move(key), std::move(value), std::move(message), code};
@@ -48,19 +48,19 @@ std::optional<ClusterError> check_ensemble(const ClusterConfig& config) {
     if (config.zookeepers == 0) return std::nullopt;
     // A session id has the id of its server in one byte.
     if (config.zookeepers < 0 || config.zookeepers > 254) {
-        return refusal("zookeepers", std::to_string(config.zookeepers), "[0, 254]");
+        return rejection("zookeepers", std::to_string(config.zookeepers), "[0, 254]");
     }
     const EnsembleConfig& ensemble = config.ensemble;
     if (ensemble.tick_time < sim::Duration::milliseconds(1)) {
-        return refusal("tickTime",
-                       std::to_string(ensemble.tick_time / sim::Duration::milliseconds(1)),
-                       "at least 1");
+        return rejection("tickTime",
+                         std::to_string(ensemble.tick_time / sim::Duration::milliseconds(1)),
+                         "at least 1");
     }
     for (const auto& [key, value, least] : {std::tuple{"initLimit", ensemble.init_limit, 1},
                                             std::tuple{"syncLimit", ensemble.sync_limit, 1},
                                             std::tuple{"snapCount", ensemble.snap_count, 2}}) {
         if (value >= least) continue;
-        return refusal(key, std::to_string(value), fmt::format("at least {}", least));
+        return rejection(key, std::to_string(value), fmt::format("at least {}", least));
     }
     for (const auto& [name, level] : config.features) {
         const auto reason = config::why_feature_unavailable(config.release(), name, level);
@@ -91,22 +91,22 @@ metadata::MetadataImage bootstrap_of(const ClusterConfig& config) {
 std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
     const auto brokers = std::ranges::count_if(config.nodes, &NodeConfig::is_broker);
     const auto controllers = std::ranges::count_if(config.nodes, &NodeConfig::is_controller);
-    if (brokers == 0) return refusal("brokers", "0", "at least 1");
+    if (brokers == 0) return rejection("brokers", "0", "at least 1");
     if (auto error = check_ensemble(config)) return error;
     if (config.zookeepers == 0 && controllers == 0)
-        return refusal("controllers", "0", "at least 1");
+        return rejection("controllers", "0", "at least 1");
     if (config.zookeepers > 0 && controllers > 0) {
-        return refusal("controllers", std::to_string(controllers),
-                       "0 with ZooKeeper, where the brokers elect one of them as controller");
+        return rejection("controllers", std::to_string(controllers),
+                         "0 with ZooKeeper, where the brokers elect one of them as controller");
     }
     std::set<BrokerId> ids;
     for (const NodeConfig& node : config.nodes) {
         const std::string id = std::to_string(node.id.value());
-        if (node.id.value() < 0) return refusal("node.id", id, "at least 0");
+        if (node.id.value() < 0) return rejection("node.id", id, "at least 0");
         if (!ids.insert(node.id).second) {
-            return refusal("node.id", id, "an id that no other node has");
+            return rejection("node.id", id, "an id that no other node has");
         }
-        if (node.cpu.cores == 0) return refusal("cpu.cores", "0", "at least 1");
+        if (node.cpu.cores == 0) return rejection("cpu.cores", "0", "at least 1");
     }
     for (const security::ScramUser& user : config.scram_users) {
         if (config.zookeepers > 0) {
@@ -116,13 +116,13 @@ std::optional<ClusterError> check_cluster(const ClusterConfig& config) {
         if (user.name.empty() || user.mechanism == security::Mechanism::kPlain ||
             user.iterations < security::kScramIterationsMin ||
             user.iterations > security::kScramIterationsMax) {
-            return refusal("scram_users", user.name,
-                           "a name, a mechanism of SCRAM, and 4096 to 16384 iterations");
+            return rejection("scram_users", user.name,
+                             "a name, a mechanism of SCRAM, and 4096 to 16384 iterations");
         }
     }
     if (config.zookeepers > 0 && (!config.acls.empty() || !config.client_quotas.empty())) {
-        return refusal("zookeepers", std::to_string(config.zookeepers),
-                       "0 in a cluster with ACLs or quotas, which are only simulated with KRaft");
+        return rejection("zookeepers", std::to_string(config.zookeepers),
+                         "0 in a cluster with ACLs or quotas, which are only simulated with KRaft");
     }
     for (const security::AclBinding& acl : config.acls) {
         const auto checked = metadata::check_new_acl(acl);
@@ -292,10 +292,10 @@ sim::Result<config::BrokerConfig, ClusterError> config_of(const ClusterConfig& c
     }
     const auto brokers = std::ranges::count_if(cluster.nodes, &NodeConfig::is_broker);
     if (parsed->default_replication_factor > brokers) {
-        return sim::Failure(refusal("default.replication.factor",
-                                    std::to_string(parsed->default_replication_factor),
-                                    fmt::format("[1, {}], the number of brokers", brokers),
-                                    wire::ErrorCode::kInvalidReplicationFactor));
+        return sim::Failure(rejection("default.replication.factor",
+                                      std::to_string(parsed->default_replication_factor),
+                                      fmt::format("[1, {}], the number of brokers", brokers),
+                                      wire::ErrorCode::kInvalidReplicationFactor));
     }
     parsed->file = std::make_shared<const config::Settings>(std::move(file));
     parsed->bug = cluster.bug;

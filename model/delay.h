@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "model/facts/delay.h"
+#include "model/events/delay.h"
 #include "sim/fiber.h"
 #include "sim/process.h"
 

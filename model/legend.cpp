@@ -2,12 +2,12 @@
 
 #include <type_traits>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::model {
 
 std::vector<sim::LegendEntry> legend() {
-    return sim::legend_of(std::type_identity<AllFacts>());
+    return sim::legend_of(std::type_identity<AllEvents>());
 }
 
 }  // namespace assize::model

@@ -6,7 +6,7 @@
 
 namespace assize::model {
 
-/// Returns all kinds of facts of this folder, including those about trials.
+/// Returns all kinds of events of this folder, including those about trials.
 std::vector<sim::LegendEntry> legend();
 
 }  // namespace assize::model

@@ -37,7 +37,7 @@ assize_events(assize_scenarios plan/events.tsv)
 
 assize_precompile(
   assize_scenarios fstream nlohmann/json.hpp checkers/core/run_config.h model/cluster.h
-  model/facts.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
+  model/events.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
   scenarios/run/run_folder.h)
 
 # `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "sim/disk/disk.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/network/network.h"
 #include "sim/simulation.h"
 

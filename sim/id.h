@@ -26,7 +26,7 @@ using HostId = Id<struct HostIdTag, std::uint32_t>;
 using ProcessId = Id<struct ProcessIdTag, std::uint32_t>;
 /// Number of times a process was started; the first incarnation is 1.
 using IncarnationId = Id<struct IncarnationTag, std::uint32_t>;
-/// Position of a fact in the trace, from 1.
+/// Position of an event in the trace, from 1.
 using EventId = Id<struct EventIdTag, std::uint64_t>;
 /// A frame that one process sent to another, from 1.
 using MessageId = Id<struct MessageIdTag, std::uint64_t>;

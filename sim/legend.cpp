@@ -2,16 +2,17 @@
 
 #include <utility>
 
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::sim {
 
 std::vector<LegendEntry> legend() {
-    using Facts = decltype(std::tuple_cat(std::declval<ProcessAndHostFacts>(),
-                                          std::declval<NetworkFacts>(), std::declval<DiskFacts>()));
-    return legend_of(std::type_identity<Facts>());
+    using Events =
+        decltype(std::tuple_cat(std::declval<ProcessAndHostEvents>(), std::declval<NetworkEvents>(),
+                                std::declval<DiskEvents>()));
+    return legend_of(std::type_identity<Events>());
 }
 
 }  // namespace assize::sim

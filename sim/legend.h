@@ -5,12 +5,12 @@
 #include <type_traits>
 #include <vector>
 
-#include "sim/fact.h"
+#include "sim/event_kind.h"
 
 namespace assize::sim {
 
-/// Meaning of a kind of fact, for readers of traces. Generated from the declarations of the facts,
-/// so that it always matches the trace.
+/// Meaning of a kind of event, for readers of traces. Generated from the declarations of the
+/// events, so that it always matches the trace.
 struct LegendEntry {
     struct Field {
         std::string_view name;
@@ -22,7 +22,7 @@ struct LegendEntry {
     std::vector<Field> fields;
 };
 
-template <Fact F>
+template <Payload F>
 LegendEntry legend_entry() {
     LegendEntry entry{F::kName, F::kMeaning, {}};
     F::fields([&](std::string_view name, auto, std::string_view meaning) {
@@ -31,13 +31,13 @@ LegendEntry legend_entry() {
     return entry;
 }
 
-/// Returns an entry for each kind in a tuple of facts, in its order.
-template <class... Facts>
-std::vector<LegendEntry> legend_of(std::type_identity<std::tuple<Facts...>>) {
-    return {legend_entry<Facts>()...};
+/// Returns an entry for each kind in a tuple of events, in its order.
+template <class... Events>
+std::vector<LegendEntry> legend_of(std::type_identity<std::tuple<Events...>>) {
+    return {legend_entry<Events>()...};
 }
 
-/// Returns all kinds of facts of this folder: about processes, hosts, network and disks.
+/// Returns all kinds of events of this folder: about processes, hosts, network and disks.
 std::vector<LegendEntry> legend();
 
 }  // namespace assize::sim

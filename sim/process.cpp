@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
 #include "sim/network/network.h"

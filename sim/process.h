@@ -38,11 +38,11 @@ public:
     IncarnationId id() const { return id_; }
     bool alive() const;
 
-    /// Adds a fact to the trace. Returns nothing if this incarnation has ended.
-    template <Fact F>
-    std::optional<EventId> emit(const F& fact, const About& about) const;
-    /// Adds a run of facts (Trace::emit_run()), unless this incarnation has ended.
-    template <Fact F>
+    /// Adds an event to the trace. Returns nothing if this incarnation has ended.
+    template <Payload F>
+    std::optional<EventId> emit(const F& event, const About& about) const;
+    /// Adds a run of events (Trace::emit_run()), unless this incarnation has ended.
+    template <Payload F>
     void emit_run(const F& first, const About& about, std::int64_t count,
                   EventRun::Texts texts = {}) const;
 
@@ -95,8 +95,8 @@ public:
     const DelayRules& delay_rules() const { return delay_rules_; }
 
     void die(Death death);
-    /// Called by the destructor of Simulation: ends the incarnation without a fact about its death.
-    /// Operations of its destructors have no effect.
+    /// Called by the destructor of Simulation: ends the incarnation without an event about its
+    /// death. Operations of its destructors have no effect.
     void detach_at_shutdown() { fiber_group_ = nullptr; }
 
 private:
@@ -118,13 +118,13 @@ inline bool Incarnation::alive() const {
     return process_->alive() && process_->incarnation_id() == id_;
 }
 
-template <Fact F>
-std::optional<EventId> Incarnation::emit(const F& fact, const About& about) const {
+template <Payload F>
+std::optional<EventId> Incarnation::emit(const F& event, const About& about) const {
     if (!alive()) return std::nullopt;
-    return process_->trace().emit(process_->now(), Emitter{process_->id(), id_}, fact, about);
+    return process_->trace().emit(process_->now(), Emitter{process_->id(), id_}, event, about);
 }
 
-template <Fact F>
+template <Payload F>
 void Incarnation::emit_run(const F& first, const About& about, std::int64_t count,
                            EventRun::Texts texts) const {
     if (!alive()) return;

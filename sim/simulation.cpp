@@ -85,7 +85,7 @@ void Simulation::at(Instant at, std::function<void()> action) {
     const std::uint64_t slot = actions_free_.back();
     actions_free_.pop_back();
     actions_[slot] = std::move(action);
-    scheduler_.post(at, kernel::Event{&run_action, this, slot});
+    scheduler_.post(at, kernel::ScheduledCall{&run_action, this, slot});
 }
 
 void Simulation::run_action(void* simulation, std::uint64_t slot) noexcept {

@@ -94,10 +94,10 @@ public:
     /// Requires: `at` is not in the past.
     void at(Instant at, std::function<void()> action);
 
-    /// Adds a fact that belongs to no process: about a host, or about the network.
-    template <Fact F>
-    EventId emit(const F& fact, const About& about) {
-        return trace_.emit(now(), std::nullopt, fact, about);
+    /// Adds an event that belongs to no process: about a host, or about the network.
+    template <Payload F>
+    EventId emit(const F& event, const About& about) {
+        return trace_.emit(now(), std::nullopt, event, about);
     }
 
     /// Called by Host.

@@ -74,12 +74,12 @@ void Trace::publish(const sim::Event& event) {
 
 void Trace::add_run(const sim::Event& run) {
     const EventRun::Texts texts = run.run->texts;
-    INVARIANT(run.count > 1 && run.count <= EventRun::kEventsMost, "a run has a valid length");
+    INVARIANT(run.count > 1 && run.count <= EventRun::kMaxEvents, "a run has a valid length");
     INVARIANT(texts.empty() || (std::ssize(texts) == run.count && !run.run->listed.empty()),
               "a listed field has a text for each event");
     last_ = run.last_id().value();
     hash_.add(last_);
-    for (const auto& text : texts) fact_detail::add(hash_, text);
+    for (const auto& text : texts) event_detail::add(hash_, text);
     for (TraceSubscriber* subscriber : subscribers_) {
         if (subscriber->takes_run(run)) {
             subscriber->on_event(run);

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "sim/containers.h"
-#include "sim/fact.h"
+#include "sim/event_kind.h"
 #include "sim/id.h"
 #include "sim/non_copyable.h"
 #include "sim/running_hash.h"
@@ -23,12 +23,12 @@
 
 namespace assize::sim {
 
-/// An interned name that facts refer to, such as that of a topic-partition.
+/// An interned name that events refer to, such as that of a topic-partition.
 using NameId = Id<struct NameIdTag, std::uint32_t>;
 
-/// The subject of a fact: a half-open interval of something named. The records [40, 42) of orders-0
-/// are `{"records", orders_0, 40, 42}`; a leader epoch is an interval of length one. Two facts
-/// touch if kind and name are equal and the intervals overlap.
+/// The subject of an event: a half-open interval of something named. The records [40, 42) of
+/// orders-0 are `{"records", orders_0, 40, 42}`; a leader epoch is an interval of length one. Two
+/// events touch if kind and name are equal and the intervals overlap.
 struct Subject {
     std::string_view kind;  // A string literal: the set of kinds is fixed at compile time.
     NameId name;
@@ -40,7 +40,7 @@ struct Subject {
     }
 };
 
-/// Whether a fact changed any state. A fetch that returned no records did not.
+/// Whether an event changed any state. A fetch that returned no records did not.
 enum class Changed : bool { kNo, kYes };
 
 /// A list argument: an initializer list in braces, or any contiguous range.
@@ -53,15 +53,15 @@ public:
     ListOf(const std::vector<T>& list) : std::span<const T>(list) {}
 };
 
-/// Metadata that the emitter adds to a fact.
+/// Metadata that the emitter adds to an event.
 struct About {
     Changed changed;
     ListOf<Subject> subjects = {};
-    ListOf<EventId> causes = {};  // Besides the process's last fact and the message's sending.
+    ListOf<EventId> causes = {};  // Besides the process's last event and the message's sending.
     std::optional<MessageId> message = std::nullopt;
 };
 
-/// The process incarnation that emits a fact. None for facts about a whole host or the network.
+/// The process incarnation that emits an event. None for events about a whole host or the network.
 struct Emitter {
     ProcessId process;
     IncarnationId incarnation;
@@ -70,11 +70,11 @@ struct Emitter {
 struct Event;
 using EventVisitor = std::function<void(const Event&)>;
 
-/// The differences between the events of a run: facts of one kind, emitter and time, with
+/// The differences between the events of a run: events of one kind, emitter and time, with
 /// consecutive ids. Each event is like the one before it, except that its subjects and its counting
 /// fields are one higher, and that it may have its own text in one listed field.
 struct EventRun {
-    static constexpr std::int64_t kEventsMost = 8192;
+    static constexpr std::int64_t kMaxEvents = 8192;
     using Texts = std::span<const std::optional<std::string>>;
 
     std::span<const std::string_view> counting;  // Names of fields. One without a value stays so.
@@ -87,28 +87,28 @@ struct EventRun {
 /// Adds one to the decimal number at the end of a text, which is 0 if there is none.
 void count_up(std::string& text);
 
-/// A fact as subscribers see it. Valid only during the call.
+/// An event as subscribers see it. Valid only during the call.
 struct Event {
     EventId id;
     Instant at;
     std::optional<Emitter> emitter;
     const About& about;
-    const FactKind& kind;
-    const void* fact;
+    const EventKind& kind;
+    const void* payload;
     /// Above 1, and with `run`, only for a subscriber that takes it: this is the first of a run.
     std::int64_t count = 1;
     const EventRun* run = nullptr;
 
     EventId last_id() const { return EventId(id.value() + static_cast<std::uint64_t>(count) - 1); }
 
-    /// Returns the fact if it is an `F`, otherwise null.
-    template <Fact F>
+    /// Returns the event if it is an `F`, otherwise null.
+    template <Payload F>
     const F* as() const {
-        return &kind == &kFactKind<F> ? static_cast<const F*>(fact) : nullptr;
+        return &kind == &kEventKind<F> ? static_cast<const F*>(payload) : nullptr;
     }
 };
 
-/// Called for each fact when it is emitted.
+/// Called for each event when it is emitted.
 class TraceSubscriber {
 public:
     virtual ~TraceSubscriber() = default;
@@ -117,34 +117,34 @@ public:
     virtual bool takes_run(const Event&) { return false; }
 };
 
-/// The run as a list of typed facts. Each fact is emitted once, by the function that changes the
+/// The run as a list of typed events. Each event is emitted once, by the function that changes the
 /// state, just before the change.
 ///
-/// The trace itself keeps only a 64-bit hash of the canonical bytes of all facts and names;
-/// subscribers see the facts. Invariant: ids count up from 1 without a gap.
+/// The trace itself keeps only a 64-bit hash of the canonical bytes of all events and names;
+/// subscribers see the events. Invariant: ids count up from 1 without a gap.
 class Trace : NonCopyable {
 public:
-    template <Fact F>
-    EventId emit(Instant at, std::optional<Emitter> emitter, const F& fact, const About& about) {
+    template <Payload F>
+    EventId emit(Instant at, std::optional<Emitter> emitter, const F& payload, const About& about) {
         last_ += 1;
-        hash_.add(kFactKind<F>.name_hash);
+        hash_.add(kEventKind<F>.name_hash);
         add_stamp(at, emitter, about);
-        add_fields(fact, hash_);
+        add_fields(payload, hash_);
         const EventId id(last_);
         if (!subscribers_.empty()) [[unlikely]] {
-            publish(sim::Event{id, at, emitter, about, kFactKind<F>, &fact});
+            publish(sim::Event{id, at, emitter, about, kEventKind<F>, &payload});
         }
         return id;
     }
 
-    /// Adds a run of `count` facts, of which `first` is the first. It is hashed once. `F` declares
+    /// Adds a run of `count` events, of which `first` is the first. It is hashed once. `F` declares
     /// its counting fields, and may declare a listed one, which then has `texts` if there are any:
     ///
     ///     static constexpr auto kCounting = std::tuple(std::pair("send", &F::send), ...);
     ///     static constexpr auto kListed = std::pair("key", &F::key);
     ///
-    /// Requires: `count` is 1 to EventRun::kEventsMost; the first of `texts` is in `first`.
-    template <Fact F>
+    /// Requires: `count` is 1 to EventRun::kMaxEvents; the first of `texts` is in `first`.
+    template <Payload F>
     void emit_run(Instant at, std::optional<Emitter> emitter, const F& first, const About& about,
                   std::int64_t count, EventRun::Texts texts = {}) {
         if (count == 1) return void(emit(at, emitter, first, about));
@@ -153,13 +153,13 @@ public:
                        F::kCounting);
         EventRun run{counting, "", texts, expand<F>};
         if constexpr (requires { F::kListed; }) run.listed = F::kListed.first;
-        hash_.add(kFactKind<F>.name_hash);
+        hash_.add(kEventKind<F>.name_hash);
         add_stamp(at, emitter, about);
         add_fields(first, hash_);
-        add_run({EventId(last_ + 1), at, emitter, about, kFactKind<F>, &first, count, &run});
+        add_run({EventId(last_ + 1), at, emitter, about, kEventKind<F>, &first, count, &run});
     }
 
-    /// Returns the number of facts, which is also the id of the last one.
+    /// Returns the number of events, which is also the id of the last one.
     std::uint64_t size() const { return last_; }
     /// Equal for equal traces, independent of machine, compiler and build.
     std::uint64_t hash() const { return hash_.value(); }
@@ -179,7 +179,7 @@ private:
     void add_stamp(Instant at, const std::optional<Emitter>& emitter, const About& about);
     void publish(const sim::Event& event);
     void add_run(const sim::Event& run);
-    template <Fact F>
+    template <Payload F>
     static void expand(const sim::Event& run, const EventVisitor& visit);
 
     std::uint64_t last_ = 0;
@@ -195,12 +195,12 @@ private:
     std::vector<TraceSubscriber*> subscribers_;
 };
 
-template <Fact F>
+template <Payload F>
 void Trace::expand(const sim::Event& run, const EventVisitor& visit) {
-    F fact = *run.as<F>();
+    F payload = *run.as<F>();
     std::vector<Subject> subjects(run.about.subjects.begin(), run.about.subjects.end());
     const About about{run.about.changed, subjects, run.about.causes, run.about.message};
-    std::array<std::string, std::tuple_size_v<decltype(F::kCounting)>> texts;  // Of `fact`.
+    std::array<std::string, std::tuple_size_v<decltype(F::kCounting)>> texts;  // Of `event`.
     const auto step = []<class T>(T& field, std::string& text) {
         if constexpr (std::same_as<T, std::string_view>) {
             if (text.empty()) text = field;
@@ -214,12 +214,13 @@ void Trace::expand(const sim::Event& run, const EventVisitor& visit) {
     };
     for (std::size_t i = 0; i < static_cast<std::size_t>(run.count); ++i) {
         if constexpr (requires { F::kListed; }) {
-            if (!run.run->texts.empty()) fact.*F::kListed.second = run.run->texts[i];
+            if (!run.run->texts.empty()) payload.*F::kListed.second = run.run->texts[i];
         }
-        visit({EventId(run.id.value() + i), run.at, run.emitter, about, run.kind, &fact});
+        visit({EventId(run.id.value() + i), run.at, run.emitter, about, run.kind, &payload});
         for (Subject& each : subjects) each = {each.kind, each.name, each.begin + 1, each.end + 1};
         auto text = texts.begin();
-        std::apply([&](auto... field) { (step(fact.*field.second, *text++), ...); }, F::kCounting);
+        std::apply([&](auto... field) { (step(payload.*field.second, *text++), ...); },
+                   F::kCounting);
     }
 }
 

@@ -22,7 +22,7 @@ struct FileError {
     std::string what;
 };
 
-/// Writes each fact or run as a line of JSON (trace_line.h) into a zstd-compressed file.
+/// Writes each event or run as a line of JSON (trace_line.h) into a zstd-compressed file.
 ///
 /// The file is a sequence of independent frames. Each ends with the first line that reaches 1 MiB
 /// of text or 16 384 events. Before each is a skippable frame of 32 bytes, by which a reader finds
@@ -42,11 +42,11 @@ public:
     void on_event(const Event& event) override;
     bool takes_run(const Event&) override { return true; }
 
-    /// Calls read(path) while the unfinished file has all facts so far. The finished file is the
+    /// Calls read(path) while the unfinished file has all events so far. The finished file is the
     /// same as without this call. Requires: finish() was not called.
     void lend(const std::function<void(const std::filesystem::path&)>& read);
 
-    /// Writes the remaining data and renames the file. Later facts are not recorded.
+    /// Writes the remaining data and renames the file. Later events are not recorded.
     /// Fails: the disk is full, or any earlier write failed.
     Result<void, FileError> finish();
 

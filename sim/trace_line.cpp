@@ -140,7 +140,7 @@ void append_trace_line(fmt::memory_buffer& buffer, const Event& event, const Tra
         out.put("]");
     }
     out.put(",\"fact\":{");
-    event.kind.read_fields(event.fact, out);
+    event.kind.read_fields(event.payload, out);
     out.put("}}\n");
 }
 

@@ -9,15 +9,15 @@
 
 namespace assize::sim {
 
-/// Appends a fact to `out` as one line of JSON, newline included:
+/// Appends an event to `out` as one line of JSON, newline included:
 ///
 ///     {"id":7,"t":2191402000,"process":"b1","incarnation":1,"kind":"process_died",
 ///      "changed":true,"causes":[5],"message":12,
 ///      "subjects":[{"kind":"records","name":"orders-0","begin":40,"end":42}],
-///      "fact":{"death":"crash"}}
+///      "event":{"death":"crash"}}
 ///
-/// `t` is virtual time in nanoseconds. Process and incarnation are omitted for facts that belong to
-/// no process; causes, message and subjects are omitted if there are none.
+/// `t` is virtual time in nanoseconds. Process and incarnation are omitted for events that belong
+/// to no process; causes, message and subjects are omitted if there are none.
 ///
 /// A run (EventRun) is the line of its first event, with this as the first member:
 ///

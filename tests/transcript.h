@@ -32,15 +32,15 @@ inline std::vector<std::string> words_of(const std::string& line) {
     return {std::istream_iterator<std::string>(stream), std::istream_iterator<std::string>()};
 }
 
-inline std::string answer_to(const std::vector<std::string>& commands,
-                             const TranscriptCommand& run) {
-    std::string answers;
+inline std::string response_to(const std::vector<std::string>& commands,
+                               const TranscriptCommand& run) {
+    std::string responses;
     for (const std::string& command : commands) {
-        const std::string answer = run(words_of(command));
-        answers += answer;
-        if (!answer.empty() && answer.back() != '\n') answers += '\n';
+        const std::string response = run(words_of(command));
+        responses += response;
+        if (!response.empty() && response.back() != '\n') responses += '\n';
     }
-    return answers.empty() ? "ok\n" : answers;
+    return responses.empty() ? "ok\n" : responses;
 }
 
 }  // namespace transcript_detail
@@ -50,17 +50,17 @@ inline std::string played(const std::string& transcript, const TranscriptCommand
     std::istringstream lines(transcript);
     std::string result;
     std::vector<std::string> commands;
-    bool in_answer = false;
+    bool in_response = false;
     for (std::string line; std::getline(lines, line);) {
-        if (in_answer) {
+        if (in_response) {
             if (!line.empty()) continue;  // What was answered once.
-            in_answer = false;
+            in_response = false;
         }
         result += line + '\n';
         if (line == transcript_detail::kLine) {
-            result += transcript_detail::answer_to(commands, run);
+            result += transcript_detail::response_to(commands, run);
             commands.clear();
-            in_answer = true;
+            in_response = true;
         } else if (!line.empty() && line.front() != '#') {
             commands.push_back(line);
         }

@@ -4,7 +4,7 @@
 
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers::app {
 
@@ -39,12 +39,12 @@ void AppHistory::on_event(const Events& event) {
     }
 }
 
-void AppHistory::on_identified(const model::RecordIdentified& fact) {
-    const auto send = parse_send_value(fact.value);
-    if (!send || !fact.identity) return;
+void AppHistory::on_identified(const model::RecordIdentified& event) {
+    const auto send = parse_send_value(event.value);
+    if (!send || !event.identity) return;
     std::vector<std::uint32_t>& all = of_sends_[std::string(send->producer)];
     all.resize(std::max<std::size_t>(all.size(), send->number + 1), state::kNoNumber);
-    all[send->number] = identities_.of(*fact.identity);
+    all[send->number] = identities_.of(*event.identity);
 }
 
 void AppHistory::on_process(const Events& event) {

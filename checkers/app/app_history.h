@@ -13,8 +13,8 @@
 #include "checkers/app/protocol_history.h"
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/names.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::app {
@@ -76,7 +76,7 @@ public:
     ProtocolHistory protocol;
 
 private:
-    void on_identified(const model::RecordIdentified& fact);
+    void on_identified(const model::RecordIdentified& event);
     void on_process(const Events& event);
 
     const sim::Trace& trace_;

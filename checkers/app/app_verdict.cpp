@@ -25,10 +25,10 @@ namespace {
 /// Returns the default delivery for the accepted IDs, if the traffic clearly shows one. The
 /// application must have written exactly one topic. Most records of that topic must have an
 /// accepted ID, and these IDs must be distinct.
-std::optional<Delivery> default_for_accepted(const Traffic& traffic) {
+std::optional<DeliveryRule> default_for_accepted(const Traffic& traffic) {
     const std::vector<std::string> topics = traffic.topics_written();
     if (topics.size() != 1) return std::nullopt;
-    const Delivery delivery{
+    const DeliveryRule delivery{
         .from = "", .to = topics.front(), .at_most_once = false, .is_default = true};
     std::set<std::int64_t> matched;
     std::size_t records = 0;
@@ -42,19 +42,19 @@ std::optional<Delivery> default_for_accepted(const Traffic& traffic) {
     return matched.size() * 2 > records ? std::optional(delivery) : std::nullopt;
 }
 
-bool has_delivery_of_accepted(const std::vector<Delivery>& all) {
-    return std::ranges::any_of(all, [](const Delivery& each) { return each.from.empty(); });
+bool has_delivery_of_accepted(const std::vector<DeliveryRule>& all) {
+    return std::ranges::any_of(all, [](const DeliveryRule& each) { return each.from.empty(); });
 }
 
-std::vector<Delivery> with_defaults(const Traffic& traffic) {
-    std::vector<Delivery> all = traffic.setup.deliveries;
+std::vector<DeliveryRule> with_defaults(const Traffic& traffic) {
+    std::vector<DeliveryRule> all = traffic.setup.deliveries;
     for (const auto& lines : traffic.history.processed()) {
-        const Delivery of_lines{.from = lines.first.second,
-                                .to = "",
-                                .group = lines.first.first,
-                                .at_most_once = false,
-                                .is_default = true};
-        const auto is_same = [&](const Delivery& each) {
+        const DeliveryRule of_lines{.from = lines.first.second,
+                                    .to = "",
+                                    .group = lines.first.first,
+                                    .at_most_once = false,
+                                    .is_default = true};
+        const auto is_same = [&](const DeliveryRule& each) {
             return each.group == of_lines.group && each.from == of_lines.from;
         };
         if (std::ranges::none_of(traffic.setup.deliveries, is_same)) all.push_back(of_lines);
@@ -85,7 +85,7 @@ MissingCheck check_of_topics(std::string sentence, const std::string& from, cons
 /// Suggests a check that is missing from the scenario. A check is suggested if the application
 /// reported IDs, or if its traffic looks like a pipeline.
 std::optional<MissingCheck> missing_check(const Traffic& traffic,
-                                          const std::vector<Delivery>& all) {
+                                          const std::vector<DeliveryRule>& all) {
     if (!traffic.history.accepted().empty() && !has_delivery_of_accepted(all)) {
         const std::vector<std::string> written = traffic.topics_written();
         return check_of_topics(
@@ -126,7 +126,7 @@ std::vector<Property> unproven_guarantees(const Traffic& traffic,
 /// Describes how to check one of the two guarantees.
 struct Side {
     Property property;
-    bool Delivery::* is_promised;
+    bool DeliveryRule::* is_guaranteed;
     std::int64_t (*cases)(const Comparison&);
     std::optional<Case> Comparison::* first;
     std::string Comparison::* doubt;
@@ -137,22 +137,22 @@ struct Side {
     std::string_view what_in_group;
 };
 constexpr Side kSides[] = {
-    {Property::kAppAtLeastOnce, &Delivery::at_least_once,
+    {Property::kAppAtLeastOnce, &DeliveryRule::at_least_once,
      [](const Comparison& each) { return each.summary.lost; }, &Comparison::first_lost,
      &Comparison::doubt_of_loss, &tell_loss, Impact::kLost, "never reached {}", Impact::kSkipped,
      "were never processed by group {}"},
-    {Property::kAppAtMostOnce, &Delivery::at_most_once,
+    {Property::kAppAtMostOnce, &DeliveryRule::at_most_once,
      [](const Comparison& each) { return each.summary.repeated; }, &Comparison::first_repeated,
      &Comparison::doubt_of_repeat, &tell_repeat, Impact::kRepeated, "reached {} more than once",
      Impact::kRepeated, "were processed more than once by group {}"},
-    {Property::kAppAtMostOnce, &Delivery::at_most_once,
+    {Property::kAppAtMostOnce, &DeliveryRule::at_most_once,
      [](const Comparison& each) { return each.aborted; }, &Comparison::first_aborted,
      &Comparison::doubt_of_repeat, &tell_aborted, Impact::kWrong, "were aborted, and reached {}",
      Impact::kWrong, "were aborted, and processed by group {}"},
 };
 
-ImpactTotal impact_on_delivery(const Side& side, const Delivery& delivery, const Comparison& found,
-                               const Traffic& traffic) {
+ImpactTotal impact_on_delivery(const Side& side, const DeliveryRule& delivery,
+                               const Comparison& found, const Traffic& traffic) {
     const DeliverySummary& sum = found.summary;
     const std::string records = !delivery.from.empty()               ? "records of " + delivery.from
                                 : traffic.history.accepted().empty() ? "records"
@@ -174,34 +174,34 @@ public:
     DeliveryFindings(Property property, const Traffic& traffic)
         : traffic_(traffic), findings_{.property = property} {}
 
-    void check(const Side& side, const Delivery& delivery, Comparison& found) {
+    void check(const Side& side, const DeliveryRule& delivery, Comparison& found) {
         DeliverySummary& sum = found.summary;
-        const bool is_asked = delivery.*side.is_promised;
+        const bool is_asked = delivery.*side.is_guaranteed;
         const std::string target = delivery.to.empty() ? "group " + delivery.group : delivery.to;
         Guarantee guarantee{
-            Promise{is_asked},
+            Guaranteed{is_asked},
             fmt::format("{} {} delivery to {}",
                         delivery.is_default ? "the report implies" : "the scenario asks for",
                         sum.guarantee, target)};
-        if (!findings_.guarantee || guarantee.promise > findings_.guarantee->promise) {
+        if (!findings_.guarantee || guarantee.guaranteed > findings_.guarantee->guaranteed) {
             findings_.guarantee = guarantee;
             findings_.exposure = {{"records", sum.records}};
         }
-        PropertyVerdict told;
+        PropertyVerdict description;
         const std::string& doubt = found.*side.doubt;
         if (side.cases(found) > 0) {
-            sum.causes.push_back(side.tell(*(found.*side.first), delivery, traffic_, told));
-            harms_.emplace_back(client_error(told, guarantee, side.cases(found)),
-                                impact_on_delivery(side, delivery, found, traffic_));
-            harms_.back().second.sentence = told.summary;
+            sum.causes.push_back(side.tell(*(found.*side.first), delivery, traffic_, description));
+            impacts_.emplace_back(client_error(description, guarantee, side.cases(found)),
+                                  impact_on_delivery(side, delivery, found, traffic_));
+            impacts_.back().second.sentence = description.summary;
         } else if (!doubt.empty()) {
             // A delivery that the scenario does not declare must not make the run undecided.
-            if (delivery.is_default) guarantee.promise = Promise::kNone;
+            if (delivery.is_default) guarantee.guaranteed = Guaranteed::kNo;
             if (is_asked && delivery.is_default) sum.causes.push_back("undecided: " + doubt);
-            told.summary = fmt::format("delivery to {}: {}", target, doubt);
+            description.summary = fmt::format("delivery to {}: {}", target, doubt);
             (is_asked ? findings_.doubts : unasked_doubts_)
-                .push_back(client_error(told, guarantee, 0));
-            findings_.reports_doubts_first |= guarantee.is_promised();
+                .push_back(client_error(description, guarantee, 0));
+            findings_.reports_doubts_first |= guarantee.is_guaranteed();
         } else {
             findings_.was_tested = true;
         }
@@ -209,12 +209,12 @@ public:
 
     void add_to(OutsideEvidence& outside) {
         // The verdict describes the first promised violation, so put the largest one first.
-        sim::stable_sort(harms_, std::greater(), [](const auto& each) {
-            return std::pair(each.first.guarantee->promise, each.first.cases);
+        sim::stable_sort(impacts_, std::greater(), [](const auto& each) {
+            return std::pair(each.first.guarantee->guaranteed, each.first.cases);
         });
-        for (auto& [violation, impact] : harms_) {
+        for (auto& [violation, impact] : impacts_) {
             const bool is_described =
-                violation.guarantee->is_promised() || !findings_.reports_doubts_first;
+                violation.guarantee->is_guaranteed() || !findings_.reports_doubts_first;
             if (findings_.violations.empty() && is_described)
                 impact.property = to_string(findings_.property);
             findings_.violations.push_back(std::move(violation));
@@ -223,7 +223,7 @@ public:
         PropertyVerdict unknown;
         unknown.summary = "requests do not show it: see docs/applications.md";
         unasked_doubts_.push_back(
-            client_error(unknown, not_promised("the scenario has no [[app.delivery]]"), 0));
+            client_error(unknown, not_guaranteed("the scenario has no [[app.delivery]]"), 0));
         if (!findings_.was_tested && findings_.doubts.empty()) findings_.doubts = unasked_doubts_;
         outside.findings.push_back(std::move(findings_));
     }
@@ -231,7 +231,7 @@ public:
 private:
     const Traffic& traffic_;
     Findings findings_;
-    std::vector<std::pair<Violation, ImpactTotal>> harms_;
+    std::vector<std::pair<Violation, ImpactTotal>> impacts_;
     std::vector<Violation> unasked_doubts_;
 };
 
@@ -240,9 +240,9 @@ private:
 void check_application(const AppSetup& setup, const AppHistory& history, CheckerSet& cluster,
                        OutsideEvidence& outside) {
     const Traffic traffic(setup, history, cluster.run_state());
-    const std::vector<Delivery> all = with_defaults(traffic);
+    const std::vector<DeliveryRule> all = with_defaults(traffic);
     std::vector<Comparison> found;
-    for (const Delivery& each : all) found.push_back(compare(each, all, traffic));
+    for (const DeliveryRule& each : all) found.push_back(compare(each, all, traffic));
     for (const Property property : {Property::kAppAtLeastOnce, Property::kAppAtMostOnce}) {
         DeliveryFindings findings(property, traffic);
         for (const Side& side : kSides) {

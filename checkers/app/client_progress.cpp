@@ -145,7 +145,7 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
 void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) const {
     const UnfinishedWork& work = waiting.work;
     verdict.summary = fmt::format("{} {}", work.origin.client, work.what);
-    const bool has_app = verdict.promise == Promise::kPromised;
+    const bool has_app = verdict.guaranteed == Guaranteed::kYes;
     verdict.expected = fmt::format("progress within {} while its brokers are available",
                                    has_app ? "its timeout" : whole_seconds(*patience_));
     verdict.observed =
@@ -167,30 +167,31 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     keep_few(verdict.witness);
 }
 
-Findings ClientProgress::findings(Promise promise) const {
+Findings ClientProgress::findings(Guaranteed guaranteed) const {
     const Guarantee guarantee{
-        promise, promise == Promise::kPromised
-                     ? "[app] timeout limits the time without progress"
-                     : "the scenario has no table [app]; with --strict the exit code is 1"};
+        guaranteed, guaranteed == Guaranteed::kYes
+                        ? "[app] timeout limits the time without progress"
+                        : "the scenario has no table [app]; with --strict the exit code is 1"};
     Findings found{.property = Property::kAppProgress,
                    .was_tested = !progress_.empty(),
                    .exposure = {{"clients", std::ssize(clients_)}},
                    .guarantee = guarantee};
-    PropertyVerdict told;
-    told.promise = promise;
+    PropertyVerdict description;
+    description.guaranteed = guaranteed;
     const std::vector<Waiting>& cases = stuck_.empty() ? doubtful_ : stuck_;
-    if (!cases.empty()) describe(cases.front(), told);
+    if (!cases.empty()) describe(cases.front(), description);
     if (!stuck_.empty() || lacks_) {
-        if (cases.empty()) told.responsible = UnfinishedWork().responsible;
-        if (cases.empty() && !clients_.empty()) told.responsible->client = *clients_.begin();
+        if (cases.empty()) description.responsible = UnfinishedWork().responsible;
+        if (cases.empty() && !clients_.empty()) description.responsible->client = *clients_.begin();
         std::set<std::string> names;
         for (const Waiting& each : stuck_) names.insert(each.work.origin.client);
-        if (stuck_.empty()) told.summary = *lacks_ + (cases.empty() ? "" : "; " + told.summary);
+        if (stuck_.empty())
+            description.summary = *lacks_ + (cases.empty() ? "" : "; " + description.summary);
         found.violations = {
-            client_error(told, guarantee, std::max<std::int64_t>(1, std::ssize(names)))};
+            client_error(description, guarantee, std::max<std::int64_t>(1, std::ssize(names)))};
     } else if (!doubtful_.empty()) {
-        told.responsible.reset();
-        found.doubts = {client_error(told, guarantee, std::ssize(doubtful_))};
+        description.responsible.reset();
+        found.doubts = {client_error(description, guarantee, std::ssize(doubtful_))};
     }
     return found;
 }

@@ -88,8 +88,9 @@ public:
     /// Records that the whole application is stuck. `lacks` describes the unfinished work.
     void give_up(std::string lacks) { lacks_ = std::move(lacks); }
 
-    /// Returns the findings of app.progress. `promise` says whether the scenario requires progress.
-    Findings findings(Promise promise) const;
+    /// Returns the findings of app.progress. `guaranteed` says whether the scenario requires
+    /// progress.
+    Findings findings(Guaranteed guaranteed) const;
 
 private:
     struct Waiting {

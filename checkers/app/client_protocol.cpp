@@ -17,7 +17,7 @@ namespace {
 using state::kNoEvent;
 using state::kNoNumber;
 using state::SentBatch;
-using Told = ProtocolHistory::Told;
+using Reported = ProtocolHistory::Reported;
 
 bool is_real_producer(std::string_view name, const Traffic& traffic) {
     const ProducerSetup* producer = traffic.run.setup().producer(name);
@@ -103,7 +103,7 @@ const state::ReadSpan* span_past(const Item& input, const Traffic& traffic) {
     return nullptr;
 }
 
-std::optional<Breach> jump_over(const Item& input, const Delivery& delivery,
+std::optional<Breach> jump_over(const Item& input, const DeliveryRule& delivery,
                                 const Traffic& traffic) {
     const state::Ledger& book = traffic.book;
     const state::ReadSpan* span = span_past(input, traffic);
@@ -135,7 +135,8 @@ std::optional<Breach> jump_over(const Item& input, const Delivery& delivery,
         "a fetch that continues at the offset at which the last one ended",
         {Party::kUnknown, "a call of seek() looks the same as a mistake of the library", client},
         {{last->event, "the last record before the gap"}, {span->assigned, "after the gap"}}};
-    for (const auto& error : traffic.history.protocol.told(Told::kFetchFailed, client, partition)) {
+    for (const auto& error :
+         traffic.history.protocol.reported(Reported::kFetchFailed, client, partition)) {
         if (!is_between(error.moment.event) || error.value > input.offset) continue;
         breach.responsible = {Party::kLibrary,
                               "the jump followed a retriable error of a fetch, which a library "
@@ -171,7 +172,8 @@ std::optional<Breach> dropped_batch(const Item& output, const Moment& accepted,
     if (line == lines.end() || line->line.at > accepted.at + kSoon) return std::nullopt;
     const std::string& client = sends.producer_name(failed->producer);
     const std::string& partition = traffic.book.partition_name(failed->partition);
-    for (const auto& leader : traffic.history.protocol.told(Told::kLeader, client, partition)) {
+    for (const auto& leader :
+         traffic.history.protocol.reported(Reported::kLeader, client, partition)) {
         if (leader.value != next->broker || leader.moment.event < failed->last_sent ||
             leader.moment.at + kBackoff > accepted.at)
             continue;
@@ -186,13 +188,13 @@ std::optional<Breach> dropped_batch(const Item& output, const Moment& accepted,
              client},
             {{failed->last_sent, "the last attempt"},
              {leader.moment.event, "it names the new leader"},
-             {accepted.event, std::string(kThePromise), StepKind::kPromise},
+             {accepted.event, std::string(kTheGuarantee), StepKind::kPromise},
              {next->first_sent, "the next batch goes to the new leader"}}};
     }
     return std::nullopt;
 }
 
-std::optional<Breach> false_success(const Case& lost, const Delivery& delivery,
+std::optional<Breach> false_success(const Case& lost, const DeliveryRule& delivery,
                                     const Traffic& traffic) {
     const Item& output = lost.outputs.back();
     const state::Send send = traffic.book.sends().at(output.send);
@@ -207,7 +209,7 @@ std::optional<Breach> false_success(const Case& lost, const Delivery& delivery,
     const state::Transaction& transaction = traffic.book.transactions().all()[send.transaction];
     if (output.presence != Presence::kAborted || transaction.end_began == kNoEvent ||
         transaction.end_began > line->line.event ||
-        transaction.is_told(state::Transaction::End::kCommit))
+        transaction.is_reported(state::Transaction::End::kCommit))
         return std::nullopt;
     const std::string& client = traffic.book.sends().producer_name(output.send.producer);
     return Breach{fmt::format("transaction {} of {} was reported as committed, but was aborted",
@@ -218,7 +220,7 @@ std::optional<Breach> false_success(const Case& lost, const Delivery& delivery,
                    "the error",
                    client},
                   {{transaction.end_began, "the transaction is not committed"},
-                   {line->line.event, std::string(kThePromise), StepKind::kPromise}}};
+                   {line->line.event, std::string(kTheGuarantee), StepKind::kPromise}}};
 }
 
 // --- The guarantees of the cluster.
@@ -247,10 +249,10 @@ const Violation* effect_of_known_bug(const Breach& breach, CheckerSet& cluster) 
         if (!found || found->caveat->cause_in != CausePlace::kClient ||
             found->caveat->kind != CaveatKind::kKafkaBug)
             continue;
-        PropertyVerdict told;
-        first.describe(told);
-        std::ranges::copy(found->cause.witness, std::back_inserter(told.witness));
-        if (is_behind(breach, told)) return &first;
+        PropertyVerdict description;
+        first.describe(description);
+        std::ranges::copy(found->cause.witness, std::back_inserter(description.witness));
+        if (is_behind(breach, description)) return &first;
     }
     return nullptr;
 }
@@ -259,11 +261,11 @@ const Violation* effect_of_known_bug(const Breach& breach, CheckerSet& cluster) 
 Responsibility party_by_guarantee(const PropertyVerdict& property, bool has_breach) {
     const PropertyRow* row = find_property(property.name);
     if (property.caveat) {
-        const bool is_of_client = property.caveat->cause_in == CausePlace::kClient;
-        return {is_of_client ? Party::kUnknown : Party::kCluster,
+        const bool concerns_client = property.caveat->cause_in == CausePlace::kClient;
+        return {concerns_client ? Party::kUnknown : Party::kCluster,
                 fmt::format("the known cause {} is in {}", property.caveat->id,
-                            is_of_client ? "Kafka's Java client, and this client may differ"
-                                         : "the cluster")};
+                            concerns_client ? "Kafka's Java client, and this client may differ"
+                                            : "the cluster")};
     }
     if (!row || row->category == PropertyCategory::kApp)
         return {Party::kUnknown, "the application and its library send the same requests"};
@@ -294,7 +296,7 @@ std::vector<Breach> breaches_in(const Traffic& traffic) {
     return all;
 }
 
-std::optional<Breach> breach_behind(const Case& one, const Delivery& delivery,
+std::optional<Breach> breach_behind(const Case& one, const DeliveryRule& delivery,
                                     const Traffic& traffic) {
     for (const Item& each : one.outputs) {
         if (const Breach* breach = traffic.breach_of(each)) return *breach;
@@ -309,15 +311,15 @@ std::optional<Breach> breach_behind(const Case& one, const Delivery& delivery,
 bool is_passed_by_reset(const Item& input, const Traffic& traffic) {
     const state::ReadSpan* span = span_past(input, traffic);
     if (!span) return false;
-    const auto offsets = traffic.history.protocol.told(
-        Told::kOffset, traffic.book.read_spans().reader_name(span->reader),
+    const auto offsets = traffic.history.protocol.reported(
+        Reported::kOffset, traffic.book.read_spans().reader_name(span->reader),
         traffic.book.partition_name(input.partition));
     return std::ranges::any_of(offsets, [&](const ProtocolHistory::Value& each) {
         return each.value == span->from && each.moment.event < span->assigned;
     });
 }
 
-Habit habit_of(const Delivery& delivery, const Traffic& traffic) {
+Habit habit_of(const DeliveryRule& delivery, const Traffic& traffic) {
     constexpr std::int64_t kSample = 2'000;  // The search for each commit takes linear time.
     const std::vector<Item> outputs = traffic.outputs_of(delivery);
     const std::vector<std::uint32_t> groups = traffic.groups_of(delivery);
@@ -348,17 +350,17 @@ void check_client_protocol(const Traffic& traffic, const std::vector<Breach>& de
     Findings protocol{
         .property = Property::kClientProtocol,
         .was_tested = !traffic.topics_read().empty() || !traffic.topics_written().empty(),
-        .guarantee = promised("Kafka's guarantees require clients to follow the protocol")};
+        .guarantee = guaranteed("Kafka's guarantees require clients to follow the protocol")};
     if (!all.empty()) {
         const Breach& first = all.front();
-        PropertyVerdict told;
-        told.observed = told.summary = first.summary;
-        told.expected = first.expected;
-        told.witness = first.witness;
-        told.subjects = first.subjects;
-        told.responsible = first.responsible;
+        PropertyVerdict description;
+        description.observed = description.summary = first.summary;
+        description.expected = first.expected;
+        description.witness = first.witness;
+        description.subjects = first.subjects;
+        description.responsible = first.responsible;
         Violation& breach = protocol.violations.emplace_back(
-            client_error(told, *protocol.guarantee, std::ssize(all)));
+            client_error(description, *protocol.guarantee, std::ssize(all)));
         // The same cause must match the breach and its effect, so that --allow accepts both.
         if (const Violation* effect =
                 all.size() == 1 ? effect_of_known_bug(first, cluster) : nullptr) {

@@ -19,7 +19,7 @@ std::vector<Breach> breaches_in(const Traffic& traffic);
 /// Returns the breach that caused an input to be lost, if there is one. This can be a
 /// breach that breaches_in() does not return, because a correct client sends the same requests when
 /// its application seeks or gives up.
-std::optional<Breach> breach_behind(const Case& one, const Delivery& delivery,
+std::optional<Breach> breach_behind(const Case& one, const DeliveryRule& delivery,
                                     const Traffic& traffic);
 
 /// Returns true if the application never fetched `input` because it started at a later offset that
@@ -35,7 +35,7 @@ struct Habit {
     bool is_hasty() const { return early > 1 && early * 2 > all; }
     bool waits() const { return early == 0 && all > 1; }
 };
-Habit habit_of(const Delivery& delivery, const Traffic& traffic);
+Habit habit_of(const DeliveryRule& delivery, const Traffic& traffic);
 
 /// Adds client.protocol to `outside`, and sets OutsideEvidence::party_for.
 /// `derived` has the results of breach_behind() for the lost inputs.

@@ -32,10 +32,11 @@ Items take_front(Items& rest, std::int64_t identity) {
 }
 
 /// Returns true if a chain of deliveries leads from the topic `from` to the topic `to`.
-bool leads_to(const std::string& from, const std::string& to, const std::vector<Delivery>& all) {
+bool leads_to(const std::string& from, const std::string& to,
+              const std::vector<DeliveryRule>& all) {
     std::set<std::string> reached{from};
     for (std::size_t round = 0; round < all.size(); ++round) {
-        for (const Delivery& each : all) {
+        for (const DeliveryRule& each : all) {
             if (each.to.empty() || !reached.contains(each.from)) continue;
             for (const std::string& topic : each.topics()) reached.insert(topic);
         }
@@ -46,7 +47,7 @@ bool leads_to(const std::string& from, const std::string& to, const std::vector<
 /// Decides whether an input is due, which means that its output must exist by the end of the run.
 class Deadline {
 public:
-    Deadline(const Delivery& delivery, const Traffic& traffic, Items inputs)
+    Deadline(const DeliveryRule& delivery, const Traffic& traffic, Items inputs)
         : delivery_(delivery), traffic_(traffic), groups_(traffic.groups_of(delivery)) {
         const auto& completed = traffic.history.completed();
         const auto is_late = [&](const Item& each) { return each.event > completed->event; };
@@ -70,7 +71,7 @@ public:
     }
 
 private:
-    const Delivery& delivery_;
+    const DeliveryRule& delivery_;
     const Traffic& traffic_;
     const std::vector<std::uint32_t> groups_;
     bool could_read_all_ = false;
@@ -105,16 +106,16 @@ Demand demand_of(Items inputs, const Deadline& deadline) {
 
 class Comparer {
 public:
-    Comparer(const Delivery& delivery, const Traffic& traffic)
+    Comparer(const DeliveryRule& delivery, const Traffic& traffic)
         : delivery_(delivery),
           traffic_(traffic),
           inputs_(traffic.inputs_of(delivery)),
           outputs_(traffic.outputs_of(delivery)),
           deadline_(delivery, traffic, inputs_) {}
 
-    Comparison compare(const std::vector<Delivery>& all) {
+    Comparison compare(const std::vector<DeliveryRule>& all) {
         if (delivery_.is_default && !delivery_.group.empty()) drop_before_start();
-        for (const Delivery& other : all) add_share_of(other, all);
+        for (const DeliveryRule& other : all) add_share_of(other, all);
         Items inputs = inputs_, outputs = outputs_;
         const std::int64_t blind_inputs = count_blind(take_front(inputs, Item::kNoIdentity));
         const std::int64_t blind_outputs = count_blind(take_front(outputs, Item::kNoIdentity));
@@ -164,7 +165,7 @@ private:
         });
     }
 
-    void add_share_of(const Delivery& other, const std::vector<Delivery>& all) {
+    void add_share_of(const DeliveryRule& other, const std::vector<DeliveryRule>& all) {
         const std::vector<std::string> topics = delivery_.topics(), others = other.topics();
         const bool shares_topic = std::ranges::find_first_of(topics, others) != topics.end();
         if (other.to.empty() || !shares_topic || other.from == delivery_.from) return;
@@ -358,7 +359,7 @@ private:
         if (sum_.once == 0) of_repeat = "the application delivered no record";
     }
 
-    const Delivery& delivery_;
+    const DeliveryRule& delivery_;
     const Traffic& traffic_;
     std::vector<Item> inputs_;
     const std::vector<Item> outputs_;
@@ -379,7 +380,7 @@ private:
 
 }  // namespace
 
-Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
+Comparison compare(const DeliveryRule& delivery, const std::vector<DeliveryRule>& all,
                    const Traffic& traffic) {
     return Comparer(delivery, traffic).compare(all);
 }
@@ -392,7 +393,7 @@ const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
         const state::Send send = traffic.book.sends().at(each.send);
         return send.acks != 0 && traffic.book.record_index().is_lost(each.send) &&
                (send.transaction == state::kNoNumber ||
-                traffic.book.transactions().all()[send.transaction].is_told(
+                traffic.book.transactions().all()[send.transaction].is_reported(
                     state::Transaction::End::kCommit));
     });
     return found == lost.outputs.end() ? nullptr : &*found;

@@ -41,7 +41,7 @@ struct Comparison {
 /// case when the group has committed an offset past the input, or when the application has finished
 /// all its work.
 /// Requires: `delivery` is an element of `all`.
-Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
+Comparison compare(const DeliveryRule& delivery, const std::vector<DeliveryRule>& all,
                    const Traffic& traffic);
 
 /// Returns an output that a broker acknowledged but that is missing from all logs. Returns null if

@@ -30,7 +30,7 @@ const std::string& id_of(const Item& item, const Traffic& traffic) {
 }
 
 /// Returns std::nullopt if the position of the input or of its first output is not certain.
-std::optional<Placed> place_of(Items inputs, Items outputs, const Delivery& delivery,
+std::optional<Placed> place_of(Items inputs, Items outputs, const DeliveryRule& delivery,
                                const Traffic& traffic) {
     const auto was_written = [](const Item& each) { return each.presence <= Presence::kCut; };
     if (std::ranges::count_if(inputs, was_written) != 1) return std::nullopt;
@@ -47,7 +47,7 @@ std::optional<Placed> place_of(Items inputs, Items outputs, const Delivery& deli
     const bool is_accepted = delivery.from.empty();
     const Item& source = is_accepted ? outputs.front() : *std::ranges::find_if(inputs, was_written);
     const state::Send send = traffic.book.sends().at(source.send);
-    const std::uint32_t key = delivery.order == Delivery::Order::kKey ? send.key : 0;
+    const std::uint32_t key = delivery.order == DeliveryRule::Order::kKey ? send.key : 0;
     if (key == state::kNoNumber) return std::nullopt;
     Placed placed{
         {source.partition, key, first->partition}, source.offset, place(*first), source, *first};
@@ -64,7 +64,7 @@ std::optional<Placed> place_of(Items inputs, Items outputs, const Delivery& deli
     return placed;
 }
 
-std::vector<Placed> all_placed(const Delivery& delivery, const Traffic& traffic) {
+std::vector<Placed> all_placed(const DeliveryRule& delivery, const Traffic& traffic) {
     const std::vector<Item> inputs = traffic.inputs_of(delivery);
     const std::vector<Item> outputs = traffic.outputs_of(delivery);
     std::vector<Placed> all;
@@ -83,23 +83,23 @@ std::vector<Placed> all_placed(const Delivery& delivery, const Traffic& traffic)
 }
 
 /// Describes in `verdict` how `ahead` overtook `late`.
-void tell_overtaking(const Placed& late, const Placed& ahead, const Delivery& delivery,
+void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule& delivery,
                      const Traffic& traffic, PropertyVerdict& verdict) {
     const state::Ledger& book = traffic.book;
-    const bool is_of_group = delivery.to.empty();
+    const bool concerns_group = delivery.to.empty();
     const auto name = [&](const Placed& each) {
-        return is_of_group ? traffic.name_of(each.source)
-                           : fmt::format("record \"{}\"", id_of(each.source, traffic));
+        return concerns_group ? traffic.name_of(each.source)
+                              : fmt::format("record \"{}\"", id_of(each.source, traffic));
     };
     verdict.summary = fmt::format("{} overtook {}, which {} before it", name(ahead), name(late),
                                   delivery.from.empty() ? "was sent" : "is in " + delivery.from);
     verdict.expected = fmt::format("{} before {}", name(late), name(ahead));
-    verdict.observed = is_of_group
+    verdict.observed = concerns_group
                            ? "group " + delivery.group + " processed them in the opposite order"
                            : fmt::format("they are at {} and at {}", traffic.name_of(late.output),
                                          traffic.name_of(ahead.output));
     const auto stored = [&](const Item& each) {
-        return is_of_group ? each.event : book.logs().written().at(each.written).written;
+        return concerns_group ? each.event : book.logs().written().at(each.written).written;
     };
     verdict.witness = {{late.source.event, "the earlier record"},
                        {ahead.source.event, "the later record"},
@@ -108,7 +108,7 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const Delivery& de
     verdict.responsible = {
         Party::kUnknown,
         "the requests do not show whether the library or the application changed the order"};
-    if (!is_of_group) {
+    if (!concerns_group) {
         const Item& output = late.output;
         const state::SentBatch* batch = book.sends().batch_of(output.send);
         verdict.subjects = {
@@ -128,15 +128,16 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const Delivery& de
 
 void check_order(const Traffic& traffic, CheckerSet& cluster, OutsideEvidence& outside) {
     Findings order{.property = Property::kAppOrder,
-                   .guarantee = not_promised("no delivery states an order")};
-    PropertyVerdict told;
+                   .guarantee = not_guaranteed("no delivery states an order")};
+    PropertyVerdict description;
     std::int64_t records = 0, cases = 0;
-    for (const Delivery& delivery : traffic.setup.deliveries) {
-        if (delivery.order == Delivery::Order::kNone) continue;
-        const std::string_view by = delivery.order == Delivery::Order::kKey ? "key" : "partition";
+    for (const DeliveryRule& delivery : traffic.setup.deliveries) {
+        if (delivery.order == DeliveryRule::Order::kNone) continue;
+        const std::string_view by =
+            delivery.order == DeliveryRule::Order::kKey ? "key" : "partition";
         order.was_tested = true;
         if (cases == 0)
-            order.guarantee = promised(fmt::format("the scenario asks for order by {}", by));
+            order.guarantee = guaranteed(fmt::format("the scenario asks for order by {}", by));
         const std::vector<Placed> all = all_placed(delivery, traffic);
         const Placed* ahead = nullptr;  // The latest input of the stream that has an output so far.
         bool has_compared = false;
@@ -146,27 +147,27 @@ void check_order(const Traffic& traffic, CheckerSet& cluster, OutsideEvidence& o
             if (is_first || each.rank > ahead->rank) {
                 ahead = &each;
             } else if (++cases == 1) {
-                tell_overtaking(each, *ahead, delivery, traffic, told);
+                tell_overtaking(each, *ahead, delivery, traffic, description);
             }
         }
         records += std::ssize(all);
         if (has_compared || cases > 0) continue;
-        told.summary = fmt::format("no two delivered records have the same {}", by);
-        order.doubts.push_back(client_error(told, *order.guarantee, 0));
+        description.summary = fmt::format("no two delivered records have the same {}", by);
+        order.doubts.push_back(client_error(description, *order.guarantee, 0));
     }
     order.exposure = {{"records", records}};
     if (cases > 0) {
-        order.violations = {client_error(told, *order.guarantee, cases)};
+        order.violations = {client_error(description, *order.guarantee, cases)};
         outside.impacts.push_back({Impact::kReordered, cases, records,
                                    "records were delivered out of order",
-                                   std::string(to_string(order.property)), told.summary});
+                                   std::string(to_string(order.property)), description.summary});
     }
     // A producer without idempotence may reorder its records. Only the scenario can say that the
     // application has configured the producer to prevent this.
     const auto* of_sends =
         sim::find_by(cluster.findings(), Property::kOrderProducer, &Findings::property);
     const auto is_allowed = [&](const Violation& each) {
-        return !cluster.contract().of(of_sends->property, each).is_promised();
+        return !cluster.contract().of(of_sends->property, each).is_guaranteed();
     };
     if (!order.was_tested && std::ranges::any_of(of_sends->violations, is_allowed)) {
         outside.missing_checks.push_back(

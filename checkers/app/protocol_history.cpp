@@ -14,18 +14,19 @@ Responsibility Breach::as_cause() const {
     return {responsible.party, summary + ", and " + responsible.evidence, responsible.client};
 }
 
-void ProtocolHistory::on_told(Told kind, std::string_view client, std::string partition,
-                              Value value) {
-    auto& all = told_[{kind, std::string(client.substr(0, client.find('.'))), partition}];
-    if (kind != Told::kLeader || all.empty() || all.back().value != value.value)
+void ProtocolHistory::on_reported(Reported kind, std::string_view client, std::string partition,
+                                  Value value) {
+    auto& all = reported_[{kind, std::string(client.substr(0, client.find('.'))), partition}];
+    if (kind != Reported::kLeader || all.empty() || all.back().value != value.value)
         all.push_back(value);
 }
 
-std::vector<ProtocolHistory::Value> ProtocolHistory::told(Told kind, std::string_view client,
-                                                          std::string partition) const {
+std::vector<ProtocolHistory::Value> ProtocolHistory::reported(Reported kind,
+                                                              std::string_view client,
+                                                              std::string partition) const {
     const auto found =
-        told_.find({kind, std::string(client.substr(0, client.find('.'))), partition});
-    return found == told_.end() ? std::vector<Value>() : found->second;
+        reported_.find({kind, std::string(client.substr(0, client.find('.'))), partition});
+    return found == reported_.end() ? std::vector<Value>() : found->second;
 }
 
 bool ProtocolHistory::has_denied_write(const std::string& partition, sim::EventId after,
@@ -45,10 +46,10 @@ void ProtocolHistory::on_event(const Events& event) {
     } else if (const auto* pending = event.as<model::OffsetPending>()) {
         transactional_groups_.emplace(pending->group);
         on_commit(*pending, event.id);
-    } else if (const auto* answer = event.as<model::AnswerInvented>()) {
-        if (answer->api == "Produce" && answer->replaced && answer->partition &&
-            !names_in(kErrorsAfterAppend).contains(answer->error))
-            denied_writes_.emplace_back(*answer->partition, event.id);
+    } else if (const auto* response = event.as<model::ResponseInvented>()) {
+        if (response->api == "Produce" && response->replaced && response->partition &&
+            !names_in(kErrorsAfterAppend).contains(response->error))
+            denied_writes_.emplace_back(*response->partition, event.id);
     }
 }
 

@@ -13,7 +13,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/entries.h"
 #include "checkers/verdict.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers::app {
 
@@ -37,8 +37,8 @@ struct Breach {
 class ProtocolHistory {
 public:
     using Events = EventOf<model::MemberAssigned, model::GroupMemberRemoved, model::OffsetCommitted,
-                           model::OffsetPending, model::AnswerInvented>;
-    enum class Told : std::uint8_t {
+                           model::OffsetPending, model::ResponseInvented>;
+    enum class Reported : std::uint8_t {
         kLeader,       // The leader in a Metadata response. Only changes are kept.
         kOffset,       // The offset in a ListOffsets response.
         kFetchFailed,  // The requested offset of a Fetch request that got a retriable error.
@@ -51,10 +51,11 @@ public:
     void on_event(const Events& event);
     /// Records a value that a client has received about a partition. Clients that have the same
     /// client id count as one client.
-    void on_told(Told kind, std::string_view client, std::string partition, Value value);
+    void on_reported(Reported kind, std::string_view client, std::string partition, Value value);
 
     /// Returns the values in chronological order.
-    std::vector<Value> told(Told kind, std::string_view client, std::string partition) const;
+    std::vector<Value> reported(Reported kind, std::string_view client,
+                                std::string partition) const;
     /// Returns true if, between the two events, a fault answered a batch that was written to
     /// `partition` with an error that means "not written".
     bool has_denied_write(const std::string& partition, sim::EventId after,
@@ -79,7 +80,7 @@ private:
     template <class Commit>
     void on_commit(const Commit& commit, sim::EventId event);
 
-    std::map<std::tuple<Told, std::string, std::string>, std::vector<Value>> told_;
+    std::map<std::tuple<Reported, std::string, std::string>, std::vector<Value>> reported_;
     std::vector<std::pair<std::string, sim::EventId>> denied_writes_;
     std::set<std::string> transactional_groups_;
     std::map<std::pair<std::string, std::string>, Owner> owners_;  // By group and partition.

@@ -19,7 +19,7 @@ using state::kNoNumber;
 
 class Story {
 public:
-    Story(const Case& one, const Delivery& delivery, const Traffic& traffic,
+    Story(const Case& one, const DeliveryRule& delivery, const Traffic& traffic,
           PropertyVerdict& verdict)
         : case_(one), delivery_(delivery), traffic_(traffic), verdict_(verdict) {
         add_subject(input_);
@@ -33,7 +33,7 @@ public:
                                       : fmt::format("{} never reached {}", name_of_input(), to);
         verdict_.expected = fmt::format("{} at least once", output_in_words());
         if (delivery_.from.empty())
-            step(input_.event, std::string(kThePromise), StepKind::kPromise);
+            step(input_.event, std::string(kTheGuarantee), StepKind::kPromise);
         if (!fetches_.empty()) step(fetches_.back().event, "the application gets it");
         const auto attempt =
             std::find_if(case_.outputs.rbegin(), case_.outputs.rend(),
@@ -67,21 +67,22 @@ public:
         const Item& first = case_.outputs[0];
         const Item& second = case_.outputs[1];
         const std::size_t times = case_.outputs.size();
-        const bool is_of_group = delivery_.to.empty();
-        verdict_.summary =
-            is_of_group ? fmt::format("group {} processed {} {} times", delivery_.group,
-                                      name_of_input(), times)
-                        : fmt::format("{} is in {} {} times", name_of_input(), delivery_.to, times);
-        verdict_.expected = output_in_words() + (is_of_group || delivery_.from.empty()
+        const bool concerns_group = delivery_.to.empty();
+        verdict_.summary = concerns_group ? fmt::format("group {} processed {} {} times",
+                                                        delivery_.group, name_of_input(), times)
+                                          : fmt::format("{} is in {} {} times", name_of_input(),
+                                                        delivery_.to, times);
+        verdict_.expected = output_in_words() + (concerns_group || delivery_.from.empty()
                                                      ? " only once"
                                                      : " no more often than in the input");
-        verdict_.observed = is_of_group
+        verdict_.observed = concerns_group
                                 ? fmt::format("{} such lines", times)
                                 : fmt::format("it is at {} and at {}", traffic_.name_of(first),
                                               traffic_.name_of(second));
         blame(Party::kUnknown, "both the application and its library can repeat work");
-        std::string cause = !is_of_group && first.send == second.send ? why_retried(first, second)
-                                                                      : why_redone(first, second);
+        std::string cause = !concerns_group && first.send == second.send
+                                ? why_retried(first, second)
+                                : why_redone(first, second);
         if (const Breach* breach = traffic_.breach_of(first)) return tell(*breach);
         keep_few(verdict_.witness);
         return cause;
@@ -216,7 +217,7 @@ private:
         step(marker, "its output is aborted");
         const state::Send send = book_.sends().at(output.send);
         if (send.ok() && send.transaction != kNoNumber &&
-            book_.transactions().all()[send.transaction].is_told(
+            book_.transactions().all()[send.transaction].is_reported(
                 state::Transaction::End::kCommit)) {
             blame(Party::kCluster, "the coordinator had confirmed the commit");
             return "the cluster aborted a committed transaction: see atomicity.transaction";
@@ -514,7 +515,7 @@ private:
     }
 
     const Case& case_;
-    const Delivery& delivery_;
+    const DeliveryRule& delivery_;
     const Traffic& traffic_;
     PropertyVerdict& verdict_;
     const state::Ledger& book_ = traffic_.book;
@@ -526,17 +527,17 @@ private:
 
 }  // namespace
 
-std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic& traffic,
+std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,
                       PropertyVerdict& verdict) {
     return Story(lost, delivery, traffic, verdict).tell_loss();
 }
 
-std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,
+std::string tell_repeat(const Case& repeated, const DeliveryRule& delivery, const Traffic& traffic,
                         PropertyVerdict& verdict) {
     return Story(repeated, delivery, traffic, verdict).tell_repeat();
 }
 
-std::string tell_aborted(const Case& aborted, const Delivery& delivery, const Traffic& traffic,
+std::string tell_aborted(const Case& aborted, const DeliveryRule& delivery, const Traffic& traffic,
                          PropertyVerdict& verdict) {
     return Story(aborted, delivery, traffic, verdict).tell_aborted();
 }

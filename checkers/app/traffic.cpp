@@ -40,7 +40,7 @@ std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::s
 
 }  // namespace
 
-std::vector<std::string> Delivery::topics() const {
+std::vector<std::string> DeliveryRule::topics() const {
     std::vector<std::string> all;
     for (std::size_t begin = 0, end = 0; end != to.npos; begin = end + kOr.size()) {
         end = to.find(kOr, begin);
@@ -72,7 +72,7 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
 
 // --- Inputs and outputs.
 
-std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
+std::vector<Item> Traffic::inputs_of(const DeliveryRule& delivery) const {
     if (!delivery.from.empty()) return by_identity(records_of({delivery.from}, delivery));
     std::vector<Item> items;
     for (const AppHistory::Accepted& each : history.accepted())
@@ -80,7 +80,7 @@ std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
     return by_identity(std::move(items));
 }
 
-std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
+std::vector<Item> Traffic::outputs_of(const DeliveryRule& delivery) const {
     std::vector<Item> items = assumed_outputs(delivery);
     for (const Item& each : records_of(delivery.topics(), delivery)) items.push_back(each);
     const auto lines = history.processed().find({delivery.group, delivery.from});
@@ -99,7 +99,7 @@ std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
 
 /// Returns an output for each input below the offset at which its group started. The scenario says
 /// that such an input has been delivered already, so another output is a repetition.
-std::vector<Item> Traffic::assumed_outputs(const Delivery& delivery) const {
+std::vector<Item> Traffic::assumed_outputs(const DeliveryRule& delivery) const {
     std::vector<Item> items;
     if (setup.start_offsets.empty()) return items;
     for (const Item& input : records_of({delivery.from}, delivery)) {
@@ -119,7 +119,7 @@ std::vector<Item> Traffic::assumed_outputs(const Delivery& delivery) const {
 }
 
 std::vector<Item> Traffic::records_of(const std::vector<std::string>& topics,
-                                      const Delivery& delivery) const {
+                                      const DeliveryRule& delivery) const {
     const state::Sends& sends = book.sends();
     std::vector<Item> items;
     for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
@@ -190,7 +190,7 @@ std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
     return fetches;
 }
 
-std::vector<std::uint32_t> Traffic::groups_of(const Delivery& delivery) const {
+std::vector<std::uint32_t> Traffic::groups_of(const DeliveryRule& delivery) const {
     std::set<std::uint32_t> groups;
     book.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
                                 const state::Commits::OfPartition& commits) {
@@ -258,7 +258,7 @@ std::vector<std::string> Traffic::topics_written() const {
     return by_first_use(std::move(uses));
 }
 
-std::optional<Delivery> Traffic::apparent_pipeline() const {
+std::optional<DeliveryRule> Traffic::apparent_pipeline() const {
     struct Use {
         sim::EventId first;
         std::size_t records = 0;
@@ -297,7 +297,7 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
         for (const auto& [from, in] : reads) {
             const bool is_similar = out.records * 2 >= in.records && in.records * 2 >= out.records;
             if (!is_internal(from) && in.first < out.first && is_similar)
-                return Delivery{.from = from, .to = to};
+                return DeliveryRule{.from = from, .to = to};
         }
     }
     return std::nullopt;

@@ -16,7 +16,7 @@ namespace assize::checkers::app {
 
 /// A flow of records through the application, from inputs to outputs, and the guarantee that the
 /// application gives for this flow.
-struct Delivery {
+struct DeliveryRule {
     /// The input topic. If this name is empty, the inputs are the record IDs that the application
     /// lists as accepted in its report file.
     std::string from;
@@ -38,7 +38,7 @@ struct Delivery {
 };
 
 struct AppSetup {
-    std::vector<Delivery> deliveries = {};
+    std::vector<DeliveryRule> deliveries = {};
     /// For each topic, the part of a record that identifies the record, for example "key" or
     /// "json:order.id". The text is used in messages to the user.
     std::map<std::string, std::string> identities = {};
@@ -103,8 +103,8 @@ public:
     Traffic(const AppSetup& app_setup, const AppHistory& app_history, const RunState& run_state);
 
     /// These functions return the items of a delivery, sorted by identity and then by time.
-    std::vector<Item> inputs_of(const Delivery& delivery) const;
-    std::vector<Item> outputs_of(const Delivery& delivery) const;
+    std::vector<Item> inputs_of(const DeliveryRule& delivery) const;
+    std::vector<Item> outputs_of(const DeliveryRule& delivery) const;
 
     /// Returns all fetches that returned the offset of `input`, in chronological order.
     std::vector<Fetch> fetches_of(const Item& input) const;
@@ -114,7 +114,7 @@ public:
     }
     /// Returns the group that the delivery names. If the delivery names no group, returns the real
     /// groups that have committed offsets for the input topic.
-    std::vector<std::uint32_t> groups_of(const Delivery& delivery) const;
+    std::vector<std::uint32_t> groups_of(const DeliveryRule& delivery) const;
     /// Returns true if the last committed offset of every group in `groups` is past the input.
     bool is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const;
     /// Returns the first commit of an offset past the input by the first of `groups`, or kNoEvent.
@@ -130,7 +130,7 @@ public:
     /// read one topic, and no other. Real producers then write about as many records to another
     /// topic, which the real consumers do not read. Internal topics, such as _schemas and the
     /// topics of Kafka Streams, do not count.
-    std::optional<Delivery> apparent_pipeline() const;
+    std::optional<DeliveryRule> apparent_pipeline() const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;
 
@@ -142,8 +142,8 @@ public:
 
 private:
     std::vector<Item> records_of(const std::vector<std::string>& topics,
-                                 const Delivery& delivery) const;
-    std::vector<Item> assumed_outputs(const Delivery& delivery) const;
+                                 const DeliveryRule& delivery) const;
+    std::vector<Item> assumed_outputs(const DeliveryRule& delivery) const;
     Presence presence_of(const state::RecordLocation& location) const;
 
     std::vector<std::vector<const state::ReadSpan*>> spans_;  // By partition.

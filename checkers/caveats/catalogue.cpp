@@ -8,11 +8,11 @@ namespace {
 
 // clang-format off
 constexpr auto kCatalogue = std::to_array<const Caveat*>({
-    &kAccessRefused, &kAcksZeroReconnects, &kAddressUnreachable, &kAllReplicasLoseData,
+    &kAccessRejected, &kAcksZeroReconnects, &kAddressUnreachable, &kAllReplicasLoseData,
     &kAssignmentSentOnce, &kAssignmentTakenLate, &kAutoCommitSkipsUnvalidatedPosition,
     &kClassicMembersMissRebalance, &kClockJump, &kClusterReplaced, &kCommitAfterLeaving,
     &kCommitRetriedForDeletedTopic, &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch,
-    &kCompactedProducerTruncated, &kConsumerRefused, &kCooperativeRevocationSkipsCommit,
+    &kCompactedProducerTruncated, &kConsumerRejected, &kCooperativeRevocationSkipsCommit,
     &kCoordinatorLoadsUncommittedState, &kCorruptFile, &kCorruptRecord, &kDamagedClientMessage,
     &kDamagedNodeMessage, &kDeletedEpochsHideDivergence, &kDowngradeStoresTargetAssignment,
     &kEligibleReplicasStayDown, &kEndlessReassignment, &kEpochBumpAfterFailedSend,
@@ -20,7 +20,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kFailedBatchSequenceReused, &kFailedLogDirectory, &kFailedSendWrittenLate,
     &kFirstBatchOvertaken, &kHeartbeatIntervalAboveSessionTimeout,
     &kHighWatermarkWaitsForFollower, &kIgnoredSync, &kInternalTopicNeedsMoreBrokers,
-    &kInventedAnswer, &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn,
+    &kInventedResponse, &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn,
     &kLateJoinHeartbeat, &kLateMarkerEndsNextTransaction, &kLateOffsetCommit,
     &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight, &kLogInTwoDirectories,
     &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy,
@@ -33,7 +33,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kReassignmentDropsIsr, &kReassignmentRecreatesDeletedLog, &kRebootstrapDisabled,
     &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
     &kRegistrationBlockedByOwnSession, &kRemovedReplicaKeepsLog, &kRemovedReplicaStaysEligible,
-    &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers,
+    &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorResponds,
     &kReplacedCoordinatorVerifiesWrite, &kResetToLatest, &kRestartUnnoticed,
     &kSessionTimeoutOutOfRange, &kSingleControllerLosesMetadata, &kSplitBatchOvertaken,
     &kStaleIsrExpansion, &kStaleMinIsr, &kStaticLeaderMissesPartitions,

@@ -14,41 +14,43 @@ namespace {
 
 Guarantee survival(const ProducerSetup& producer) {
     if (producer.acks == 0)
-        return not_promised("with acks=0 the producer does not wait for an acknowledgement");
+        return not_guaranteed("with acks=0 the producer does not wait for an acknowledgement");
     if (producer.acks == 1) {
-        return not_promised(
+        return not_guaranteed(
             "with acks=1 the leader acknowledges a record before any follower has it");
     }
-    return promised("with acks=all a record is acknowledged when all in-sync replicas have it");
+    return guaranteed("with acks=all a record is acknowledged when all in-sync replicas have it");
 }
 
 Guarantee no_duplicates(const ProducerSetup& producer) {
     if (producer.enable_idempotence)
-        return promised("an idempotent producer writes each send once");
-    if (producer.retries == 0) return promised("with retries=0 each send is tried once");
-    return not_promised("without enable.idempotence a retry can write a record a second time");
+        return guaranteed("an idempotent producer writes each send once");
+    if (producer.retries == 0) return guaranteed("with retries=0 each send is tried once");
+    return not_guaranteed("without enable.idempotence a retry can write a record a second time");
 }
 
 Guarantee order_of_sends(const ProducerSetup& producer) {
-    if (producer.enable_idempotence) return promised("an idempotent producer keeps its order");
+    if (producer.enable_idempotence) return guaranteed("an idempotent producer keeps its order");
     if (producer.is_real) {
-        return not_promised(
+        return not_guaranteed(
             "without enable.idempotence a retry can be written after a later batch");
     }
     if (producer.max_in_flight == 1) {
-        return promised("with max.in.flight.requests.per.connection=1 no batch overtakes another");
+        return guaranteed(
+            "with max.in.flight.requests.per.connection=1 no batch overtakes another");
     }
-    if (producer.retries == 0) return promised("with retries=0 no batch is sent after a later one");
-    return not_promised(
+    if (producer.retries == 0)
+        return guaranteed("with retries=0 no batch is sent after a later one");
+    return not_guaranteed(
         fmt::format("with max.in.flight.requests.per.connection={} and without enable.idempotence "
                     "a retry can be written after a later batch",
                     producer.max_in_flight));
 }
 
 Guarantee both(const Guarantee& one, const Guarantee& other) {
-    if (one.promise == Promise::kNone) return one;
-    if (other.promise == Promise::kNone) return other;
-    return promised(fmt::format("{}, and {}", one.reason, other.reason));
+    if (one.guaranteed == Guaranteed::kNo) return one;
+    if (other.guaranteed == Guaranteed::kNo) return other;
+    return guaranteed(fmt::format("{}, and {}", one.reason, other.reason));
 }
 
 Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group) {
@@ -56,54 +58,57 @@ Guarantee at_least_once(const ConsumerSetup& consumer, const std::string& group)
     switch (member.commits) {
         case CommitTime::kNever:
             if (consumer.from_earliest) {
-                return promised(group + " commits no offsets, and starts with the earliest record");
+                return guaranteed(group +
+                                  " commits no offsets, and starts with the earliest record");
             }
-            return not_promised(group +
-                                " commits no offsets, and auto.offset.reset=latest skips the "
-                                "records that were written while the group did not read");
+            return not_guaranteed(group +
+                                  " commits no offsets, and auto.offset.reset=latest skips the "
+                                  "records that were written while the group did not read");
         case CommitTime::kBeforeProcessing:
-            return not_promised(
+            return not_guaranteed(
                 group + " commits offsets before processing, so a crash in between skips records");
         case CommitTime::kAfterProcessing:
-            return promised(group + " commits offsets after processing");
+            return guaranteed(group + " commits offsets after processing");
         case CommitTime::kAutomatic: break;
     }
     if (member.processes_before_poll) {
-        return promised(group +
-                        " processes all records of a poll() before the next, and "
-                        "enable.auto.commit commits nothing else");
+        return guaranteed(group +
+                          " processes all records of a poll() before the next, and "
+                          "enable.auto.commit commits nothing else");
     }
-    return not_promised(group +
-                        " keeps polling while it processes records, so enable.auto.commit commits "
-                        "offsets of records that are not processed yet");
+    return not_guaranteed(
+        group +
+        " keeps polling while it processes records, so enable.auto.commit commits "
+        "offsets of records that are not processed yet");
 }
 
 Guarantee at_most_once(const ConsumerSetup& consumer, const std::string& group) {
     switch (consumer.membership->commits) {
         case CommitTime::kNever:
-            return not_promised(group +
-                                " commits no offsets, so the next owner of a partition processes "
-                                "its records again");
+            return not_guaranteed(group +
+                                  " commits no offsets, so the next owner of a partition processes "
+                                  "its records again");
         case CommitTime::kBeforeProcessing:
-            return promised(group + " commits offsets before processing");
+            return guaranteed(group + " commits offsets before processing");
         case CommitTime::kAfterProcessing:
-            return not_promised(group +
-                                " commits offsets after processing, so the next owner of a "
-                                "partition repeats the records since the last commit");
+            return not_guaranteed(group +
+                                  " commits offsets after processing, so the next owner of a "
+                                  "partition repeats the records since the last commit");
         case CommitTime::kAutomatic: break;
     }
-    return not_promised(group +
-                        " commits every auto.commit.interval.ms, so the next owner of a partition "
-                        "repeats the records since the last commit");
+    return not_guaranteed(
+        group +
+        " commits every auto.commit.interval.ms, so the next owner of a partition "
+        "repeats the records since the last commit");
 }
 
 Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& group) {
     const MembershipSetup& member = *consumer.membership;
-    if (member.commits == CommitTime::kNever) return not_promised(group + " commits no offsets");
+    if (member.commits == CommitTime::kNever) return not_guaranteed(group + " commits no offsets");
     if (!member.processes_before_poll) {
-        return not_promised(group + " may still process records when their partition is revoked");
+        return not_guaranteed(group + " may still process records when their partition is revoked");
     }
-    return promised(group + " commits the processed records before a partition is revoked");
+    return guaranteed(group + " commits the processed records before a partition is revoked");
 }
 
 /// Handles a group that stores its offsets in ZooKeeper. Any broker writes such offsets for any
@@ -121,7 +126,7 @@ std::optional<Guarantee> limit_of_offsets_in_zookeeper(Property property, const 
     };
     if (!needs_order || std::ranges::none_of(setup.consumers, keeps_them_there))
         return std::nullopt;
-    return not_promised(fmt::format(
+    return not_guaranteed(fmt::format(
         "group {} keeps its offsets in ZooKeeper, where a former member is not fenced, and a read "
         "may be stale",
         group));
@@ -157,23 +162,24 @@ bool has_one_id(const RunConfig& setup, const PipelineSetup& pipeline) {
 Guarantee guarantee_for_pipeline(const RunConfig& setup, const PipelineSetup& pipeline) {
     const std::string name = fmt::format("pipeline {}", pipeline.group);
     for (const std::string& worker : pipeline.workers) {
-        if (auto lack = lack_of_worker(setup, worker)) return not_promised(std::move(*lack));
+        if (auto lack = lack_of_worker(setup, worker)) return not_guaranteed(std::move(*lack));
     }
     if (!pipeline.offsets_in_transaction) {
-        return not_promised(name +
-                            " commits its offsets outside of the transactions with its results, so "
-                            "a crash in between repeats or loses inputs");
+        return not_guaranteed(
+            name +
+            " commits its offsets outside of the transactions with its results, so "
+            "a crash in between repeats or loses inputs");
     }
     if (!pipeline.names_member && !has_one_id(setup, pipeline)) {
-        return not_promised(name +
-                            " does not name its members in transactions (KIP-447), so a worker "
-                            "that has lost a partition can still commit results for it");
+        return not_guaranteed(name +
+                              " does not name its members in transactions (KIP-447), so a worker "
+                              "that has lost a partition can still commit results for it");
     }
-    return promised(name + " commits its offsets and results in one transaction");
+    return guaranteed(name + " commits its offsets and results in one transaction");
 }
 
 Guarantee without_verification() {
-    return not_promised(
+    return not_guaranteed(
         "with transaction.partition.verification.enable=false a late record can start a "
         "transaction that never ends");
 }
@@ -211,11 +217,11 @@ std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig&
                                                                     : nullptr;
     if (!of_member) return std::nullopt;
     const std::string name = fmt::format("group {}", group);
-    Guarantee guarantee = not_promised(name + " has no members");
+    Guarantee guarantee = not_guaranteed(name + " has no members");
     for (const ConsumerSetup& consumer : setup.consumers) {
         if (!consumer.membership || consumer.membership->group != group) continue;
         guarantee = of_member(consumer, name);
-        if (!guarantee.is_promised()) break;
+        if (!guarantee.is_guaranteed()) break;
     }
     return guarantee;
 }
@@ -227,15 +233,15 @@ Guarantee Contract::of(Property property) const {
     for (const ConsumerSetup& consumer : setup_.consumers) {
         if (!consumer.membership) continue;
         auto of_group = guarantee_for_group(property, setup_, consumer.membership->group);
-        if (of_group && of_group->is_promised()) return std::move(*of_group);
+        if (of_group && of_group->is_guaranteed()) return std::move(*of_group);
         // Exactly-once is mainly about pipelines, and orderly handover is about groups. For these
         // two guarantees, the group's settings decide whether Kafka gives the guarantee, and the
         // producers' settings do not.
         const bool is_subject =
             property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
-        const bool is_of_offsets =
+        const bool concerns_offsets =
             property == Property::kCommitMonotonic || property == Property::kOffsetsSurvive;
-        if (of_group && (is_subject || is_of_offsets || !guarantee.is_promised()))
+        if (of_group && (is_subject || concerns_offsets || !guarantee.is_guaranteed()))
             guarantee = std::move(*of_group);
     }
     return guarantee;
@@ -246,7 +252,7 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
     if (violation.guarantee) return *violation.guarantee;
     const Scope& scope = violation.scope;
     if (violation.anomaly == kStaleAccess) {
-        return not_promised(
+        return not_guaranteed(
             "a node uses the metadata that it has, even while it cannot reach the controllers");
     }
     if (!scope.group.empty()) {
@@ -255,18 +261,18 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
     if (Anomalies{kAbortedRead, kUncommittedRead, kUnstableRead}.contains(violation.anomaly)) {
         const ConsumerSetup* consumer = setup_.consumer(scope.client);
         if (consumer && consumer->reads_committed) return of_cluster(property);
-        return not_promised(
+        return not_guaranteed(
             "with isolation.level=read_uncommitted a consumer gets the records of all "
             "transactions");
     }
     if (property == Property::kQuotaRespected && violation.anomaly == kConsumerBehind) {
-        return not_promised(
+        return not_guaranteed(
             "a batch is always fetched whole, and this batch exceeds the quota of quota.window.num "
             "windows");
     }
     if (violation.anomaly == kUnverifiedWrite && !verifies_writes()) return without_verification();
     if (violation.anomaly == kInconsistentOffsets && violation.acks.value_or(-1) != -1) {
-        return not_promised(
+        return not_guaranteed(
             "with acks=1 another record can take the offset of a record that only the leader had");
     }
     const ProducerSetup as_acknowledged{.name = violation.producer,
@@ -279,10 +285,10 @@ Guarantee Contract::of(Property property, const Violation& violation) const {
 
 Guarantee Contract::of_producers(Property property) const {
     if (!guarantee_for_producer(property, ProducerSetup{})) return of_cluster(property);
-    if (setup_.producers.empty()) return not_promised("there are no producers");
+    if (setup_.producers.empty()) return not_guaranteed("there are no producers");
     for (const ProducerSetup& producer : setup_.producers) {
         Guarantee guarantee = *guarantee_for_producer(property, producer);
-        if (guarantee.is_promised()) return guarantee;
+        if (guarantee.is_guaranteed()) return guarantee;
     }
     return *guarantee_for_producer(property, setup_.producers.front());
 }
@@ -290,31 +296,31 @@ Guarantee Contract::of_producers(Property property) const {
 Guarantee Contract::of_cluster(Property property) const {
     switch (property) {
         case Property::kAtomicity:
-            return promised("a transaction has one decision, and all its partitions get it");
+            return guaranteed("a transaction has one decision, and all its partitions get it");
         case Property::kReadCommitted:
-            return promised(
+            return guaranteed(
                 "with isolation.level=read_committed a consumer gets committed records only");
         case Property::kSendsEnd:
-            return promised(
+            return guaranteed(
                 "a send is retried, and ends within max.block.ms and delivery.timeout.ms");
         case Property::kProducerSequence:
-            return promised("a leader accepts each sequence number of a producer once, in order");
+            return guaranteed("a leader accepts each sequence number of a producer once, in order");
         case Property::kClusterRecovers:
         case Property::kConsumersCatchUp:
         case Property::kGroupStabilises:
         case Property::kTransactionsClose: return of_progress(property);
-        default: return promised("this holds for every configuration and every fault");
+        default: return guaranteed("this holds for every configuration and every fault");
     }
 }
 
 Guarantee Contract::of_progress(Property property) const {
     if (property == Property::kTransactionsClose && !verifies_writes())
         return without_verification();
-    if (!healing_.began) return not_promised("the faults were never healed");
+    if (!healing_.began) return not_guaranteed("the faults were never healed");
     if (healing_.has_failed() && property != Property::kClusterRecovers) {
-        return not_promised("the cluster did not recover: " + healing_.lacks);
+        return not_guaranteed("the cluster did not recover: " + healing_.lacks);
     }
-    return promised("the cluster and its clients make progress after the faults have ended");
+    return guaranteed("the cluster and its clients make progress after the faults have ended");
 }
 
 /// Returns true if a leader verifies a transaction with the coordinator before the leader writes a

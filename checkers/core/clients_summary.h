@@ -22,7 +22,7 @@ struct StepPair {
 struct RealGroup {
     std::string group;
     std::int64_t members = 0;
-    std::int64_t members_most = 0;
+    std::int64_t max_members = 0;
     std::int64_t rebalances = 0;  // The number of completed rebalances.
     /// The committed offset of each partition, by name, such as "orders-0".
     std::map<std::string, std::int64_t> committed = {};

@@ -10,19 +10,19 @@
 
 namespace assize::checkers {
 
-/// An event, as seen by a checker that handles only the event types in `Facts`. The Router uses the
-/// parameter type of the checker's `on_event` to decide which events the checker receives. A
+/// An event, as seen by a checker that handles only the event types in `Events`. The Router uses
+/// the parameter type of the checker's `on_event` to decide which events the checker receives. A
 /// checker that asks for any other event type does not compile.
 ///
-/// Note that the event can still have a type that is not in `Facts`. This happens when a checker
+/// Note that the event can still have a type that is not in `Events`. This happens when a checker
 /// forwards all its events to a component that handles only some of the types.
-template <class... Facts>
+template <class... Events>
 class EventOf {
 public:
-    template <class Fact>
-    static constexpr bool kLists = (std::same_as<Fact, Facts> || ...);
-    static bool lists(const sim::FactKind& kind) {
-        return ((&kind == &sim::kFactKind<Facts>) || ...);
+    template <class Payload>
+    static constexpr bool kLists = (std::same_as<Payload, Events> || ...);
+    static bool lists(const sim::EventKind& kind) {
+        return ((&kind == &sim::kEventKind<Events>) || ...);
     }
 
     EventOf(const sim::Event& event)
@@ -33,9 +33,9 @@ public:
           about(event.about),
           event_(event) {}
     /// Converts an event so that it can be forwarded to a component.
-    /// Requires: `Others` must include every type in `Facts`.
+    /// Requires: `Others` must include every type in `Events`.
     template <class... Others>
-        requires(EventOf<Others...>::template kLists<Facts> && ...)
+        requires(EventOf<Others...>::template kLists<Events> && ...)
     EventOf(const EventOf<Others...>& other) : EventOf(other.any()) {}
 
     /// Returns the content of the event if it has the type `F`, and null otherwise.
@@ -61,13 +61,13 @@ private:
 
 namespace event_of_detail {
 
-template <class... Facts>
-std::tuple<Facts...> facts_in(std::type_identity<std::tuple<Facts...>>);
-template <class... Facts>
-std::tuple<Facts...> facts_in(std::type_identity<EventOf<Facts...>>);
+template <class... Events>
+std::tuple<Events...> events_in(std::type_identity<std::tuple<Events...>>);
+template <class... Events>
+std::tuple<Events...> events_in(std::type_identity<EventOf<Events...>>);
 
-template <class... Facts>
-EventOf<Facts...> event_of(std::type_identity<std::tuple<Facts...>>);
+template <class... Events>
+EventOf<Events...> event_of(std::type_identity<std::tuple<Events...>>);
 
 }  // namespace event_of_detail
 
@@ -76,6 +76,6 @@ EventOf<Facts...> event_of(std::type_identity<std::tuple<Facts...>>);
 template <class... Lists>
 using EventOfAll = decltype(event_of_detail::event_of(
     std::type_identity<decltype(std::tuple_cat(
-        event_of_detail::facts_in(std::type_identity<Lists>())...))>()));
+        event_of_detail::events_in(std::type_identity<Lists>())...))>()));
 
 }  // namespace assize::checkers

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

@@ -5,7 +5,7 @@
 
 namespace assize::checkers {
 
-const std::vector<Router::Route>& Router::find_routes(const sim::FactKind& kind) {
+const std::vector<Router::Route>& Router::find_routes(const sim::EventKind& kind) {
     RoutesOfKind& found = by_kind_[kind.name_hash % by_kind_.size()].emplace_front();
     found.kind = &kind;
     std::ranges::copy_if(routes_, std::back_inserter(found.routes),

@@ -46,10 +46,10 @@ public:
         for (const Route& route : routes_for(event.kind)) route.give(route.to, event);
     }
     /// Returns true if any checker receives events of this type.
-    bool has_routes(const sim::FactKind& kind) { return !routes_for(kind).empty(); }
+    bool has_routes(const sim::EventKind& kind) { return !routes_for(kind).empty(); }
 
 private:
-    using Wants = bool (*)(const sim::FactKind&);
+    using Wants = bool (*)(const sim::EventKind&);
     struct Route {
         void* to;
         void (*give)(void* to, const sim::Event& event);
@@ -57,26 +57,26 @@ private:
         bool (*takes_run)(void* to, const sim::Event& run) = nullptr;
     };
     struct RoutesOfKind {
-        const sim::FactKind* kind;
+        const sim::EventKind* kind;
         std::vector<Route> routes;
     };
 
     template <class Object>
     static Wants wants(void (Object::*)(const sim::Event&)) {
-        return [](const sim::FactKind&) { return true; };
+        return [](const sim::EventKind&) { return true; };
     }
-    template <class Object, class... Facts>
-    static Wants wants(void (Object::*)(const EventOf<Facts...>&)) {
-        return &EventOf<Facts...>::lists;
+    template <class Object, class... Events>
+    static Wants wants(void (Object::*)(const EventOf<Events...>&)) {
+        return &EventOf<Events...>::lists;
     }
 
-    const std::vector<Route>& routes_for(const sim::FactKind& kind) {
+    const std::vector<Route>& routes_for(const sim::EventKind& kind) {
         for (const RoutesOfKind& known : by_kind_[kind.name_hash % by_kind_.size()]) {
             if (known.kind == &kind) return known.routes;
         }
         return find_routes(kind);
     }
-    const std::vector<Route>& find_routes(const sim::FactKind& kind);
+    const std::vector<Route>& find_routes(const sim::EventKind& kind);
     void on_run(const sim::Event& run);
 
     std::vector<Route> routes_;

@@ -62,17 +62,17 @@ struct FailedSends {
 };
 
 /// The logins or requests that were rejected for one particular reason.
-struct AccessRefusal {
+struct AccessRejection {
     /// A name such as "User:alice", or the subject of a certificate. Empty if unknown.
     std::string principal = {};
     std::string operation = {};  // An ACL operation, "login" or "handshake".
     std::string resource = {};   // For example, "Topic:orders". Empty for a login or a handshake.
     /// A sentence that names the principal, the operation and the resource.
     sim::Sentence reason = {};
-    sim::Sentence remedy = {};  // The ACL or setting that would give the client access.
+    sim::Sentence fix = {};  // The ACL or setting that would give the client access.
     std::int64_t times = 1;
     sim::EventId first{0};
-    bool has_command = false;  // True if `remedy` ends with a command.
+    bool has_command = false;  // True if `fix` ends with a command.
 };
 
 /// A Kafka setting and its value at the start of the run.
@@ -111,7 +111,7 @@ struct ClientError {
     std::int64_t times = 0;
     sim::EventId first{0};
     /// True if the configuration causes this error even in a cluster without faults.
-    bool is_refusal = false;
+    bool is_rejection = false;
     ClientErrorKind kind = ClientErrorKind::kOther;
 };
 
@@ -374,10 +374,10 @@ struct RunImpact {
     std::vector<ThrottledClient> throttled = {};  // The client that waited longest comes first.
     /// The worst impact comes first. Empty if the run had no impact.
     std::vector<ImpactTotal> impacts = {};
-    std::vector<AccessRefusal> refusals = {};  // In chronological order.
-    std::vector<Obstacle> obstacles = {};      // In chronological order.
+    std::vector<AccessRejection> rejections = {};  // In chronological order.
+    std::vector<Obstacle> obstacles = {};          // In chronological order.
     /// One entry for each combination of client, call, error, topic and cause. The entries with
-    /// `is_refusal` come first, and the others follow in chronological order.
+    /// `is_rejection` come first, and the others follow in chronological order.
     std::vector<ClientError> client_errors = {};
     /// The processes that still failed again and again when the faults were over.
     std::vector<std::string> restarting_nodes = {};

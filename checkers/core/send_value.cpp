@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

@@ -114,17 +114,17 @@ struct Scope {
 
 /// States whether Kafka's documentation gives a guarantee, and explains why in one sentence.
 struct Guarantee {
-    Promise promise;
+    Guaranteed guaranteed;
     sim::Sentence reason;
 
-    bool is_promised() const { return promise == Promise::kPromised; }
+    bool is_guaranteed() const { return guaranteed == Guaranteed::kYes; }
 };
 
-inline Guarantee promised(std::string reason) {
-    return {.promise = Promise::kPromised, .reason = std::move(reason)};
+inline Guarantee guaranteed(std::string reason) {
+    return {.guaranteed = Guaranteed::kYes, .reason = std::move(reason)};
 }
-inline Guarantee not_promised(std::string reason) {
-    return {.promise = Promise::kNone, .reason = std::move(reason)};
+inline Guarantee not_guaranteed(std::string reason) {
+    return {.guaranteed = Guaranteed::kNo, .reason = std::move(reason)};
 }
 
 /// One case in which a guarantee does not hold. Checkers report the case even if Kafka does not

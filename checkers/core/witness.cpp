@@ -16,15 +16,15 @@ void keep_few(std::vector<WitnessStep>& witness) {
     witness.erase(witness.begin() + kMaxWitness, witness.end());
 }
 
-std::function<void(PropertyVerdict&)> describe_as(PropertyVerdict told) {
-    keep_few(told.witness);
-    return [told = std::move(told)](PropertyVerdict& verdict) {
-        verdict.summary = told.summary;
-        verdict.expected = told.expected;
-        verdict.observed = told.observed;
-        verdict.witness = told.witness;
-        verdict.subjects = told.subjects;
-        verdict.responsible = told.responsible;
+std::function<void(PropertyVerdict&)> describe_as(PropertyVerdict description) {
+    keep_few(description.witness);
+    return [description = std::move(description)](PropertyVerdict& verdict) {
+        verdict.summary = description.summary;
+        verdict.expected = description.expected;
+        verdict.observed = description.observed;
+        verdict.witness = description.witness;
+        verdict.subjects = description.subjects;
+        verdict.responsible = description.responsible;
     };
 }
 

@@ -13,7 +13,7 @@
 namespace assize::checkers {
 
 /// The label (WitnessStep::role) for the event at which a record was acknowledged.
-inline constexpr std::string_view kThePromise = "the promise";
+inline constexpr std::string_view kTheGuarantee = "the promise";
 
 /// The label (WitnessStep::role) for the earlier of two conflicting events. The later event is the
 /// one that violated an invariant.
@@ -25,8 +25,9 @@ inline constexpr std::size_t kMaxWitness = 7;
 /// seven steps remain, keeps the first six steps and the last step.
 void keep_few(std::vector<WitnessStep>& witness);
 
-/// Returns a function for Violation::describe that copies the description of the case in `told`.
-std::function<void(PropertyVerdict&)> describe_as(PropertyVerdict told);
+/// Returns a function for Violation::describe that copies the description of the case in
+/// `reported`.
+std::function<void(PropertyVerdict&)> describe_as(PropertyVerdict description);
 
 /// Returns copies of an event's subjects. The copies stay valid after the event is gone.
 std::vector<SubjectRange> subjects_of(const sim::Event& event, const sim::Trace& trace);
@@ -35,9 +36,9 @@ std::vector<SubjectRange> subjects_of(const sim::Event& event, const sim::Trace&
 std::string_view topic_of(std::string_view partition);
 
 /// Returns a name such as "orders-0" for an event that has the fields `topic` and `partition`.
-template <class Fact>
-std::string label_in(const Fact& fact) {
-    return std::string(fact.topic) + "-" + std::to_string(fact.partition);
+template <class Payload>
+std::string label_in(const Payload& event) {
+    return std::string(event.topic) + "-" + std::to_string(event.partition);
 }
 
 /// Returns the partition whose records an event is about, or std::nullopt if there is no such

@@ -9,7 +9,7 @@
 
 #include "checkers/core/violation.h"
 #include "checkers/verdict.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

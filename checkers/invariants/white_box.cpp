@@ -124,15 +124,15 @@ void WhiteBox::check_quorum(const KraftChecker::Events& event) {
     const bool had_metadata = !quorum_.metadata_lost();
     // A node can work normally for a long time after a record on its disk was damaged. It loses
     // the record only when recovery reads it.
-    with_partition<model::LogLoaded>(shadows_, event, [&](const auto& fact, const auto& log) {
-        if (log.label == kMetadataLabel && damage_.damaged_at(log, fact.broker))
-            quorum_.lost_synced(fact.broker);
+    with_partition<model::LogLoaded>(shadows_, event, [&](const auto& payload, const auto& log) {
+        if (log.label == kMetadataLabel && damage_.damaged_at(log, payload.broker))
+            quorum_.lost_synced(payload.broker);
     });
     quorum_.on_event(event);
     if (had_metadata && quorum_.metadata_lost()) losses_.on_metadata_lost(event.id);
 }
 
-void WhiteBox::note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event) {
+void WhiteBox::note_losses_of_ensemble(const EventOfAll<model::ZabEvents>& event) {
     if (metadata_lost() && metadata_lost()->seen_at == event.id) losses_.on_metadata_lost(event.id);
 }
 

@@ -31,7 +31,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/zookeeper_checker.h"
 #include "checkers/state/cluster/cluster_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -120,7 +120,7 @@ private:
     void add_checkers();
     void note_losses_of_quorum(const DiskDamageEvents& event);
     void check_quorum(const KraftChecker::Events& event);
-    void note_losses_of_ensemble(const EventOfAll<model::ZabFacts>& event);
+    void note_losses_of_ensemble(const EventOfAll<model::ZabEvents>& event);
 
     sim::Trace& trace_;
     Violations violations_;

@@ -31,7 +31,7 @@ bool is_isolation(AnomalyKind kind) {
 }
 
 // Returns true for the anomalies that concern the committed offsets of a consumer group.
-bool is_of_groups(AnomalyKind kind) {
+bool concerns_groups(AnomalyKind kind) {
     return kind == kCommittedOffsetRegress || kind == kGroupDeliversTwice ||
            kind == kGroupLosesRecords;
 }
@@ -47,7 +47,7 @@ bool is_allowed_by(const KafkaContract& contract, AnomalyKind kind, Trait trait)
     if (contract.unclean_leader_election_enable) {
         // An unclean election can truncate the log, and consumers then move back to the new log
         // end.
-        if (is_loss(kind) || is_allowed_by_subscribing(kind) || is_of_groups(kind)) return true;
+        if (is_loss(kind) || is_allowed_by_subscribing(kind) || concerns_groups(kind)) return true;
         if (kind == kInconsistentOffsets || kind == kAppendNotLinearizable) return true;
         if (kind == kNonmonotonicSend) return true;
     }

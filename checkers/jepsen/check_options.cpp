@@ -35,7 +35,7 @@ struct Given {
     SourcePosition place;
 };
 using GivenByKey = std::map<std::string, Given, std::less<>>;
-using Refusal = std::optional<ReadError>;
+using Rejection = std::optional<ReadError>;
 
 std::string_view without_space(std::string_view text) {
     const std::size_t first = text.find_first_not_of(" \t\r");
@@ -43,7 +43,7 @@ std::string_view without_space(std::string_view text) {
     return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
 }
 
-Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given) {
+Rejection take_line(std::string_view line, std::uint32_t number, GivenByKey& given) {
     const std::size_t begin = line.find_first_not_of(" \t\r");
     if (begin == std::string_view::npos || line[begin] == '#' || line[begin] == '!') return {};
     const SourcePosition at_key{.line = number, .column = static_cast<std::uint32_t>(begin + 1)};
@@ -77,7 +77,7 @@ public:
         if (found == given_.end()) return otherwise;
         const auto word = std::ranges::find(words, found->second.value);
         if (word != words.end()) return static_cast<std::size_t>(word - words.begin());
-        refuse(found->second, key, fmt::format("one of {}", fmt::join(words, ", ")));
+        reject(found->second, key, fmt::format("one of {}", fmt::join(words, ", ")));
         return otherwise;
     }
     bool flag(std::string_view key, bool otherwise) {
@@ -89,21 +89,21 @@ public:
         if (!found) return otherwise;
         const std::int64_t number = sim::parse_number<std::int64_t>(found->value).value_or(-1);
         if (number >= least) return number;
-        refuse(*found, key, fmt::format("a number from {} on", least));
+        reject(*found, key, fmt::format("a number from {} on", least));
         return otherwise;
     }
 
-    const Refusal& refusal() const { return refusal_; }
+    const Rejection& rejection() const { return rejection_; }
 
 private:
-    void refuse(const Given& given, std::string_view key, std::string_view expected) {
-        if (refusal_) return;
-        refusal_ = ReadError{given.place,
-                             fmt::format("{} is '{}', expected {}", key, given.value, expected)};
+    void reject(const Given& given, std::string_view key, std::string_view expected) {
+        if (rejection_) return;
+        rejection_ = ReadError{given.place,
+                               fmt::format("{} is '{}', expected {}", key, given.value, expected)};
     }
 
     const GivenByKey& given_;
-    Refusal refusal_;
+    Rejection rejection_;
 };
 
 tl::expected<KafkaContract, ReadError> contract_from(const GivenByKey& given) {
@@ -133,7 +133,7 @@ tl::expected<KafkaContract, ReadError> contract_from(const GivenByKey& given) {
             fmt::format("{} needs acks=all, retries, and at most 5 requests in flight", key)});
     }
     contract.enable_idempotence = taking.flag("enable.idempotence", possible);
-    if (taking.refusal()) return tl::unexpected(*taking.refusal());
+    if (taking.rejection()) return tl::unexpected(*taking.rejection());
     return contract;
 }
 
@@ -143,8 +143,8 @@ tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream) {
     GivenByKey given;
     std::string line;
     for (std::uint32_t number = 1; std::getline(stream, line); ++number) {
-        if (const Refusal refusal = take_line(line, number, given)) {
-            return tl::unexpected(*refusal);
+        if (const Rejection rejection = take_line(line, number, given)) {
+            return tl::unexpected(*rejection);
         }
     }
     return contract_from(given);

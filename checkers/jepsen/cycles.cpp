@@ -272,15 +272,15 @@ HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, const 
 std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
                                             HistoryFindings& findings) {
     const History& history = logs.history();
-    std::vector<bool> told(graph.nodes());
-    if (!history.has_invocations()) return told;
+    std::vector<bool> reported(graph.nodes());
+    if (!history.has_invocations()) return reported;
     for (std::uint32_t at = 0; at < history.size(); ++at) {
         const OpId reader(at);
         if (history[reader].outcome != Outcome::kOk) continue;
         for (const Polled& polled : history.polled_by(reader)) {
             const auto writer = logs.writer_of(polled.message);
             if (!writer || history[*writer].invoked <= history[reader].finished) continue;
-            told[at] = told[writer->value()] = true;
+            reported[at] = reported[writer->value()] = true;
             findings.add(kG1cRealtime, Trait::kFuture, [&] {
                 return anomaly_of(logs, graph,
                                   {{.op = *writer, .before_next = Dependency::kWr},
@@ -289,7 +289,7 @@ std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGr
             break;
         }
     }
-    return told;
+    return reported;
 }
 
 class CycleChecker {
@@ -305,8 +305,8 @@ public:
             on_a_cycle_.resize(graph_.nodes());
             for (const auto node : component) on_a_cycle_[node] = true;
         }
-        told_.push_back({.counted = {.ww = false, .wr = true, .realtime = true},
-                         .nodes = check_reads_of_the_future(logs_, graph_, findings_)});
+        reported_.push_back({.counted = {.ww = false, .wr = true, .realtime = true},
+                             .nodes = check_reads_of_the_future(logs_, graph_, findings_)});
         for (const Search& search : kSearches) {
             if (ww || !search.counted.ww) run(search);
         }
@@ -315,27 +315,27 @@ public:
 private:
     // The result of an earlier search. `counted` contains the kinds of edges that the search
     // followed. `nodes` marks the nodes of the cycles that the search reported.
-    struct Told {
+    struct Reported {
         Dependencies counted;
         std::vector<bool> nodes;
     };
 
     void run(const Search& search) {
-        std::vector<bool> told(graph_.nodes());
+        std::vector<bool> reported(graph_.nodes());
         for (const Component& component : Tarjan(graph_, search.counted, on_a_cycle_).run()) {
-            if (is_told(component, search.counted)) continue;
+            if (is_reported(component, search.counted)) continue;
             const Cycle cycle = short_cycle(graph_, search.counted, component);
-            for (const CycleStep& step : cycle) told[step.op.value()] = true;
+            for (const CycleStep& step : cycle) reported[step.op.value()] = true;
             findings_.add(search.kind, search.trait,
                           [&] { return anomaly_of(logs_, graph_, cycle); });
         }
-        told_.push_back({.counted = search.counted, .nodes = std::move(told)});
+        reported_.push_back({.counted = search.counted, .nodes = std::move(reported)});
     }
 
-    bool is_told(const Component& component, Dependencies counted) const {
-        return std::ranges::any_of(told_, [&](const Told& told) {
-            return covers(counted, told.counted) &&
-                   std::ranges::any_of(component, [&](auto node) { return told.nodes[node]; });
+    bool is_reported(const Component& component, Dependencies counted) const {
+        return std::ranges::any_of(reported_, [&](const Reported& reported) {
+            return covers(counted, reported.counted) &&
+                   std::ranges::any_of(component, [&](auto node) { return reported.nodes[node]; });
         });
     }
 
@@ -343,7 +343,7 @@ private:
     const DependencyGraph& graph_;
     HistoryFindings& findings_;
     std::vector<bool> on_a_cycle_;
-    std::vector<Told> told_;
+    std::vector<Reported> reported_;
 };
 
 }  // namespace

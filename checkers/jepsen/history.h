@@ -91,16 +91,16 @@ public:
     Sent(MessageId message_sent, std::int64_t offset) : message(message_sent), offset_(offset) {}
 
     std::optional<std::int64_t> offset() const {
-        return offset_ == kUntold ? std::nullopt : std::optional(offset_);
+        return offset_ == kUnreported ? std::nullopt : std::optional(offset_);
     }
 
     MessageId message;
 
 private:
     /// Means that the offset is unknown. A std::optional would need twice as much memory.
-    static constexpr std::int64_t kUntold = -1;
+    static constexpr std::int64_t kUnreported = -1;
 
-    std::int64_t offset_ = kUntold;
+    std::int64_t offset_ = kUnreported;
 };
 
 /// A message that a poll returned, and its offset.

@@ -39,9 +39,9 @@ void Logs::note_writers_and_readers() {
 void Logs::collect_entries() {
     // Most messages are observed many times, always at the same offset.
     constexpr std::int64_t kNowhere = -1;
-    std::vector<std::int64_t> first_told(history_.messages(), kNowhere);
+    std::vector<std::int64_t> first_reported(history_.messages(), kNowhere);
     const auto tell = [&](MessageId message, std::int64_t offset) {
-        std::int64_t& first = first_told[message.value()];
+        std::int64_t& first = first_reported[message.value()];
         if (first == offset) return;
         if (first == kNowhere) first = offset;
         entries_.push_back({.key = history_.key_of(message), .offset = offset, .message = message});

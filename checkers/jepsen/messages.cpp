@@ -147,12 +147,12 @@ void check_aborted_reads(const Logs& logs, HistoryFindings& findings) {
 
 void check_garbage_reads(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
-    std::vector<bool> told(history.messages());
+    std::vector<bool> reported(history.messages());
     for (std::uint32_t at = 0; at < history.size(); ++at) {
         const OpId reader(at);
         for (const Polled& polled : history.polled_by(reader)) {
-            if (logs.writer_of(polled.message) || told[polled.message.value()]) continue;
-            told[polled.message.value()] = true;
+            if (logs.writer_of(polled.message) || reported[polled.message.value()]) continue;
+            reported[polled.message.value()] = true;
             findings.add(AnomalyKind::kGarbageRead, [&] {
                 return HistoryAnomaly{
                     .details = {{"key", history.key_of(polled.message)},

@@ -13,8 +13,9 @@ namespace {
 /// did not have. Another broker may have led after it and committed the record. In that case, the
 /// record is lost only when the broker without it leads again. The log end does not reveal that
 /// election, because this broker has written another record at the offset.
-sim::EventId lasting_election(const state::Logs::Partition& log, const Leadership& without,
-                              const state::WrittenBatch& batch, std::int64_t offset) {
+sim::EventId lasting_election(const state::WrittenBatches::Partition& log,
+                              const Leadership& without, const state::WrittenBatch& batch,
+                              std::int64_t offset) {
     bool is_back = false;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch <= without.epoch) continue;
@@ -49,7 +50,8 @@ sim::EventId settled_by(std::uint32_t transaction, const RunState& run) {
     const std::vector<state::Transaction>& all = run.ledger().transactions().all();
     for (std::size_t next = transaction + 1; next < all.size(); ++next) {
         const bool is_own = all[next].id == all[transaction].id;
-        if (is_own && all[next].is_told(state::Transaction::End::kCommit)) return all[next].ended;
+        if (is_own && all[next].is_reported(state::Transaction::End::kCommit))
+            return all[next].ended;
     }
     return run.last_event();
 }
@@ -97,7 +99,7 @@ SendRef result_of(const Ledger& ledger, const state::ReadSpan& read_span,
 sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& location) {
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
-    const state::Logs::Partition& log = ledger.logs().at(location.partition);
+    const state::WrittenBatches::Partition& log = ledger.logs().at(location.partition);
     // Find the election of a leader that did not have the record. Prefer the first such election
     // after the record was committed and a leader last began with it. An earlier election did not
     // lose the record permanently, because a later leader brought the record back.

@@ -126,7 +126,7 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const RunState&
                          lost.offset),
              StepKind::kLostRecordWritten, "", lost.offset});
     }
-    steps.push_back({lost.acked_at, std::string(kThePromise), StepKind::kPromise});
+    steps.push_back({lost.acked_at, std::string(kTheGuarantee), StepKind::kPromise});
     if (const auto writer = writer_of(of_partition, lost)) {
         // If the leader that wrote the record died before the next election, add its death as a
         // step.

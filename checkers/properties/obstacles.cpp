@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
 namespace {
 
 /// A process that still needs a connection tries again within this time, with Kafka's timeouts.
-constexpr sim::Duration kBetweenAttemptsMost = sim::Duration::seconds(120);
+constexpr sim::Duration kMaxBetweenAttempts = sim::Duration::seconds(120);
 
 std::int64_t whole_seconds(sim::Duration time) {
     return sim::whole_ms(time) / 1000;
@@ -116,7 +116,7 @@ void Obstacles::on_network(const Events& event) {
         const std::string what = lookup->fails
                                      ? "could not"
                                      : fmt::format("needed {} ms to", sim::whole_ms(lookup->delay));
-        add(event, ObstacleKind::kLookup, peer, kBetweenAttemptsMost,
+        add(event, ObstacleKind::kLookup, peer, kMaxBetweenAttempts,
             fmt::format("{} resolve the name of {}, which was not in its cache "
                         "(networkaddress.cache.ttl={})",
                         what, peer, whole_seconds(lookup->ttl)),
@@ -124,13 +124,13 @@ void Obstacles::on_network(const Events& event) {
             "in the JVM (dns_ttl in a scenario) lets running processes reconnect without it.");
     } else if (const auto* old = event.as<sim::OldAddressUsed>()) {
         const auto [why, fix] = kOldAddressWords[static_cast<std::size_t>(old->source)];
-        add(event, ObstacleKind::kOldAddress, hosts_[old->peer], kBetweenAttemptsMost,
+        add(event, ObstacleKind::kOldAddress, hosts_[old->peer], kMaxBetweenAttempts,
             fmt::format("used the old address of {}, {}", hosts_[old->peer],
                         fmt::format(fmt::runtime(why), whole_seconds(old->ttl))),
             fix);
     } else if (const auto* idle = event.as<sim::ForgottenConnectionUsed>()) {
         const std::string& peer = hosts_[idle->peer];
-        add(event, ObstacleKind::kIdleConnection, peer, kBetweenAttemptsMost,
+        add(event, ObstacleKind::kIdleConnection, peer, kMaxBetweenAttempts,
             fmt::format("used a connection to {} that the network had forgotten after {} ms "
                         "without traffic, before connections.max.idle.ms had closed it",
                         peer, sim::whole_ms(idle->limit)),
@@ -187,7 +187,7 @@ void Obstacles::on_node(const Events& event) {
                 : "Raise the failureThreshold of the livenessProbe above the longest pause. Cost: "
                   "a broker that hangs is replaced later.");
     } else if (const auto* rolled = event.as<model::NodeRolled>(); rolled && rolled->behind > 0) {
-        add(event, ObstacleKind::kEarlyRestart, "", kBetweenAttemptsMost,
+        add(event, ObstacleKind::kEarlyRestart, "", kMaxBetweenAttempts,
             fmt::format("was stopped by the rolling restart before {} was back in the ISR",
                         rolled->previous),
             "Let the rolling restart wait until no partition is under-replicated (wait = "
@@ -212,8 +212,8 @@ void Obstacles::on_group(const Events& event) {
             if (each.subject == reset->partition || each.kind == ObstacleKind::kRejectedReset)
                 each.span.to = std::min(each.span.to, event.at);
         }
-    } else if (const auto* answer = event.as<model::OperatorAnswered>()) {
-        if (answer->error != "NON_EMPTY_GROUP") return;
+    } else if (const auto* response = event.as<model::OperatorRequestEnded>()) {
+        if (response->error != "NON_EMPTY_GROUP") return;
         add(event, ObstacleKind::kRejectedReset, "", std::nullopt,
             "could not reset the offsets of a group that had members",
             "Stop all members of the group before you reset its offsets. A member that has crashed "

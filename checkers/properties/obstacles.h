@@ -8,10 +8,10 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
-#include "model/facts.h"
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "model/events.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::checkers {
 
@@ -25,7 +25,7 @@ public:
                 sim::OldAddressUsed, sim::ForgottenConnectionUsed, model::BrokerStateChanged,
                 model::KraftStarted, model::NodeFailed, model::LogRecoveryBegan, model::NodeKilled,
                 model::NodeBecameReady, model::NodeRolled, model::ProcessingFailed,
-                model::OffsetReset, model::OperatorAnswered, model::FaultBegan,
+                model::OffsetReset, model::OperatorRequestEnded, model::FaultBegan,
                 sim::NetworkSaturated, sim::DiskSaturated, model::QuotaCharged>;
 
     /// Requires: The arguments must outlive this object.

@@ -76,7 +76,7 @@ struct Findings {
 using Alarm = std::function<void(Property property, const Violation& violation)>;
 
 /// The earliest time at which a checker can give a result without false positives.
-enum class Answers : std::uint8_t {
+enum class Decides : std::uint8_t {
     kAtOnce,       // Between any two events. The cost does not grow with the number of records.
     kAfterSearch,  // Between any two events, but the checker must search all records.
     /// Only at the end, because the checker needs the recovered cluster or the final read.
@@ -94,7 +94,7 @@ public:
     /// answers() permits it, the function is also called during the run. Such a call must not
     /// change any state, and the ledger is still incomplete at that time.
     virtual Findings finish(const RunState& run) = 0;
-    virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
+    virtual Decides decides() const { return Decides::kOnlyAtTheEnd; }
 
     /// Returns true if the run should continue, because the checker is waiting for something that
     /// can still happen. For example, a group may not be stable yet.

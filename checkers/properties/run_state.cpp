@@ -26,7 +26,7 @@ bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSe
 }  // namespace
 
 void RunState::on_event(const Events& event) {
-    refused_producers_.on_event(event);
+    rejected_producers_.on_event(event);
     paces_.on_event(event);
     offsets_topic_.on_event(event);
     transactions_topic_.on_event(event);

@@ -17,12 +17,12 @@
 #include "checkers/core/send_value.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/obstacles.h"
-#include "checkers/properties/security/access_refusals.h"
+#include "checkers/properties/security/access_rejections.h"
 #include "checkers/properties/security/security_log.h"
 #include "checkers/state/clients/paces.h"
-#include "checkers/state/clients/refused_producers.h"
+#include "checkers/state/clients/rejected_producers.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -48,7 +48,7 @@ struct Healing {
 /// check anything itself.
 class RunState {
 public:
-    using Events = EventOfAll<OffsetsTopic::Events, RefusedProducers::Events, Paces::Events,
+    using Events = EventOfAll<OffsetsTopic::Events, RejectedProducers::Events, Paces::Events,
                               EventOf<model::PhaseBegan, model::HealingEnded,
                                       model::ConsumersAwaited, model::ConfigChanged>>;
 
@@ -62,7 +62,7 @@ public:
     void add_to(Router& router) {
         router.add(*this);
         router.add(security_);
-        router.add(access_refusals_);
+        router.add(access_rejections_);
         router.add(obstacles_);
     }
     void on_event(const Events& event);
@@ -75,10 +75,10 @@ public:
     const state::Ledger& ledger() const { return ledger_; }
     const ProcessHistory& processes() const { return white_box_.history().processes; }
     const PartitionHistory& partition_history() const { return white_box_.history().partitions; }
-    const RefusedProducers& refused_producers() const { return refused_producers_; }
+    const RejectedProducers& rejected_producers() const { return rejected_producers_; }
     const Paces& paces() const { return paces_; }
     const SecurityLog& security() const { return security_; }
-    const AccessRefusals& access_refusals() const { return access_refusals_; }
+    const AccessRejections& access_rejections() const { return access_rejections_; }
     /// See Verdict::time_zero.
     sim::Instant time_zero() const { return time_zero_; }
     void set_time_zero(sim::Instant at) { time_zero_ = at; }
@@ -146,10 +146,10 @@ private:
     const RunClock& clock_;
     const WhiteBox& white_box_;
     const state::Ledger& ledger_;
-    RefusedProducers refused_producers_{trace_};
+    RejectedProducers rejected_producers_{trace_};
     Paces paces_{trace_};
     SecurityLog security_;
-    AccessRefusals access_refusals_{trace_, security_};
+    AccessRejections access_rejections_{trace_, security_};
     Obstacles obstacles_{setup_, trace_};
     OffsetsTopic offsets_topic_;
     OffsetsTopic transactions_topic_{"__transaction_state"};

@@ -52,7 +52,7 @@ std::string why_unread(std::string_view partition, const RunState& run) {
             return all_down(partition, down, run);
         }
     }
-    if (auto why = run.access_refusals().why_refused(run.setup().reader, run.processes()))
+    if (auto why = run.access_rejections().why_rejected(run.setup().reader, run.processes()))
         return *why;
     if (!run.has_quorum()) {
         return run.setup().has_zookeeper() ? "most of the ZooKeeper servers are down"

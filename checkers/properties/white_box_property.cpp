@@ -131,7 +131,7 @@ std::vector<WhiteBoxExposure::Count> WhiteBoxExposure::counts_of_zookeeper() {
         count_of<model::ControllerActivated>(Property::kOneLeaderPerEpoch, "controllers"),
         count_of<model::LeaderAndIsrSent>(Property::kOneLeaderPerEpoch, "states_sent"),
         count_of<model::ZabCommitted>(Property::kMetadataDurable, "commits"),
-        count_of<model::ZnodeWriteAnswered>(Property::kMetadataDurable, "writes_answered"),
+        count_of<model::ZnodeWriteEnded>(Property::kMetadataDurable, "writes_answered"),
         count_of<model::ZnodeRead>(Property::kMetadataDurable, "znodes_read"),
         count_of<model::ZabStateChanged>(Property::kQuorumProtocol, "role_changes"),
         count_of<model::ZabAcknowledged>(Property::kQuorumProtocol, "acknowledgements"),
@@ -147,7 +147,7 @@ WhiteBoxExposure::WhiteBoxExposure(const RunConfig& setup) {
 
 void WhiteBoxExposure::on_event(const Events& event) {
     for (Count& each : counts_) {
-        if (each.fact == &event.any().kind) each.number += is_test(each.property, event) ? 1 : 0;
+        if (each.payload == &event.any().kind) each.number += is_test(each.property, event) ? 1 : 0;
     }
 }
 
@@ -188,9 +188,9 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
 
 Violation violation_of(const InvariantViolation& violation, const WhiteBox& box) {
     // This invariant judges what a member received, so a cause in its group can explain it.
-    const bool is_of_member = violation.invariant == Invariant::kStaleAssignmentIgnored;
+    const bool concerns_member = violation.invariant == Invariant::kStaleAssignmentIgnored;
     const std::string group =
-        is_of_member ? violation.about.substr(violation.about.find(' ') + 1) : std::string();
+        concerns_member ? violation.about.substr(violation.about.find(' ') + 1) : std::string();
     return {.anomaly = row_of(violation.invariant).anomaly,
             .scope = {.partition = violation.partition,
                       .group = group,

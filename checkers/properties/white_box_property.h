@@ -11,7 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -39,7 +39,7 @@ public:
                 model::TxnMarkerAppended, model::IsrChangeProposed, model::GroupMemberRemoved,
                 model::PartitionChanged, model::ControllerActivated, model::ControlRequestHandled,
                 model::ZabStateChanged, model::ZabAcknowledged, model::ZabCommitted,
-                model::ZnodeWriteAnswered, model::ZnodeRead, model::LeaderAndIsrSent>;
+                model::ZnodeWriteEnded, model::ZnodeRead, model::LeaderAndIsrSent>;
 
     /// Counts either the KRaft events or the ZooKeeper events, depending on the cluster in `setup`.
     explicit WhiteBoxExposure(const RunConfig& setup);
@@ -53,13 +53,13 @@ private:
     struct Count {
         Property property;
         std::string_view what;
-        const sim::FactKind* fact;
+        const sim::EventKind* payload;
         std::int64_t number = 0;
     };
-    template <class Fact>
+    template <class Payload>
     static constexpr Count count_of(Property property, std::string_view what) {
-        static_assert(Events::kLists<Fact>);
-        return {property, what, &sim::kFactKind<Fact>};
+        static_assert(Events::kLists<Payload>);
+        return {property, what, &sim::kEventKind<Payload>};
     }
     /// These functions return the kinds of events that exercise each guarantee. For some kinds,
     /// is_test() selects which events count.
@@ -102,7 +102,7 @@ public:
         : property_(property), box_(box), exposure_(exposure), subjects_(subjects) {}
 
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
 
 private:
     Property property_;

@@ -31,7 +31,7 @@ std::string WitnessBuilder::partition_of(SendRef send) const {
 std::string WitnessBuilder::outcome(SendRef ref) const {
     const Send& send = ledger_.sends().at(ref);
     if (!send.has_ended) return "not ended";
-    std::string text(to_string(send.told));
+    std::string text(to_string(send.reported));
     if (send.error != kNoNumber) text += " (" + ledger_.word(send.error) + ")";
     return text;
 }

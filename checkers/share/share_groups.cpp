@@ -15,11 +15,11 @@ namespace {
 
 /// Collects the cases of one guarantee.
 struct Cases {
-    Cases(Property property, Anomaly kind, const History& history)
+    Cases(Property property, Anomaly kind, const ShareGroupHistory& history)
         : findings{.property = property,
                    .guarantee = history.has_lost_data
-                                    ? not_promised("the cluster has lost acknowledged records")
-                                    : promised("KIP-932")},
+                                    ? not_guaranteed("the cluster has lost acknowledged records")
+                                    : guaranteed("KIP-932")},
           anomaly(kind) {}
 
     void count_check() {
@@ -30,20 +30,20 @@ struct Cases {
     Violation& add(const std::string& group, const Position& position, std::string_view what,
                    const std::vector<WitnessStep>& witness, bool is_certain = true) {
         const auto& [partition, offset] = position;
-        PropertyVerdict told;
-        told.summary =
+        PropertyVerdict description;
+        description.summary =
             fmt::format("in share group {}, offset {} of {} {}", group, offset, partition, what);
-        told.expected = find_property(to_string(findings.property))->meaning;
-        told.observed = what;
-        told.subjects = {{"records", partition, offset, offset + 1}};
-        told.witness = witness;
+        description.expected = find_property(to_string(findings.property))->meaning;
+        description.observed = what;
+        description.subjects = {{"records", partition, offset, offset + 1}};
+        description.witness = witness;
         findings.reports_doubts_first |= !is_certain;
         return (is_certain ? findings.violations : findings.doubts)
             .emplace_back(Violation{
                 .anomaly = anomaly,
                 .scope = {.partition = partition, .offsets = Range::of(offset), .group = group},
                 .at = witness.back().event,
-                .describe = describe_as(std::move(told)),
+                .describe = describe_as(std::move(description)),
                 .guarantee = findings.guarantee});
     }
 
@@ -51,19 +51,19 @@ struct Cases {
     Anomaly anomaly;
 };
 
-bool finishes(const Delivery& delivery) {
+bool finishes(const ShareDelivery& delivery) {
     return delivery.type && delivery.type != Acknowledgement::kRelease;
 }
 
-bool is_hidden(const Position& position, const Group& group, const History& history) {
+bool is_hidden(const Position& position, const Group& group, const ShareGroupHistory& history) {
     return group.reads_committed && history.committed && history.log.contains(position) &&
            !history.committed->contains(position);
 }
 
 /// The deliveries of one group, by record.
 struct Outcomes {
-    Outcomes(const Group& of, const History& in) : group(of), history(in) {
-        for (const Delivery& each : group.deliveries) {
+    Outcomes(const Group& of, const ShareGroupHistory& in) : group(of), history(in) {
+        for (const ShareDelivery& each : group.deliveries) {
             last[each.position] = &each;
             if (finishes(each)) finished[each.position] += 1;
             if (each.count >= group.delivery_limit) used_up.insert(each.position);
@@ -90,8 +90,8 @@ struct Outcomes {
     }
 
     const Group& group;
-    const History& history;
-    std::map<Position, const Delivery*> last;
+    const ShareGroupHistory& history;
+    std::map<Position, const ShareDelivery*> last;
     std::map<Position, std::int64_t> finished;  // How often a member accepted or rejected it.
     std::set<Position> used_up;                 // The records that have reached the delivery limit.
     /// Kafka stores the start of a group only with the state of a record. These are the offsets
@@ -108,7 +108,7 @@ void check_finishing(const std::string& name, const Outcomes& outcomes, Cases& c
         cases.count_check();
         if (found == kProcessed || outcomes.used_up.contains(position)) continue;
         // A fault can use up a delivery that no application sees.
-        const Delivery* seen = sim::value_or(outcomes.last, position, nullptr);
+        const ShareDelivery* seen = sim::value_or(outcomes.last, position, nullptr);
         const sim::EventId since = seen ? seen->event : record.sent;
         const auto faults = std::ranges::count_if(outcomes.history.fault_ends,
                                                   [&](auto end) { return end > since; });
@@ -124,7 +124,7 @@ void check_finishing(const std::string& name, const Outcomes& outcomes, Cases& c
                                       {record.read, "violated here"}},
                                      !may_be_used_up);
         if (found == kPending) continue;
-        added.guarantee = not_promised(
+        added.guarantee = not_guaranteed(
             "unless share.auto.offset.reset=earliest is set, a group chooses its start again until "
             "it has acknowledged a record");
     }
@@ -138,7 +138,7 @@ void add_to_account(state::SendRef send, const Outcomes& outcomes, const RunStat
     const auto& committed = outcomes.history.committed;
     std::int64_t times = 0;
     bool is_aborted = false;
-    const state::Logs::Deletion* deletion = nullptr;
+    const state::WrittenBatches::Deletion* deletion = nullptr;
     const RecordClass unprocessed =
         class_by_copies(send, run, [&](const state::RecordLocation& copy) {
             const Position position = position_of(copy);
@@ -161,15 +161,15 @@ void add_to_account(state::SendRef send, const Outcomes& outcomes, const RunStat
 
 }  // namespace
 
-std::vector<Findings> check(const History& history) {
+std::vector<Findings> check(const ShareGroupHistory& history) {
     Cases limit(Property::kShareDeliveryLimit, Anomaly::kRepeatedProcessing, history);
     Cases finishing(Property::kShareFinishes, Anomaly::kSkippedProcessing, history);
     Cases again(Property::kShareNoRedelivery, Anomaly::kRepeatedProcessing, history);
     Cases aborted(Property::kShareReadCommitted, Anomaly::kAbortedRead, history);
     for (const auto& [name, group] : history.groups) {
         check_finishing(name, Outcomes(group, history), finishing);
-        std::map<Position, const Delivery*> finished;
-        for (const Delivery& each : group.deliveries) {
+        std::map<Position, const ShareDelivery*> finished;
+        for (const ShareDelivery& each : group.deliveries) {
             const WitnessStep here{each.event, "violated here"};
             limit.count_check();
             if (each.count < 1 || each.count > group.delivery_limit) {
@@ -179,7 +179,7 @@ std::vector<Findings> check(const History& history) {
                           {here});
             }
             // A lower count shows an older delivery that reached its application late.
-            const Delivery* earlier = sim::value_or(finished, each.position, nullptr);
+            const ShareDelivery* earlier = sim::value_or(finished, each.position, nullptr);
             if (earlier && *earlier->confirmed < each.event && each.count >= earlier->count) {
                 again.add(name, each.position,
                           fmt::format("was delivered again after it had been {}ed",
@@ -197,7 +197,7 @@ std::vector<Findings> check(const History& history) {
     return {limit.findings, finishing.findings, again.findings, aborted.findings};
 }
 
-std::vector<ReaderAccount> accounts_of(const History& history, const RunState& run) {
+std::vector<ReaderAccount> accounts_of(const ShareGroupHistory& history, const RunState& run) {
     const state::Ledger& ledger = run.ledger();
     std::vector<ReaderAccount> all;
     for (const auto& [name, group] : history.groups) {
@@ -214,7 +214,7 @@ std::vector<ReaderAccount> accounts_of(const History& history, const RunState& r
     return all;
 }
 
-bool is_complete(const History& history) {
+bool is_complete(const ShareGroupHistory& history) {
     return std::ranges::all_of(history.groups, [&](const auto& entry) {
         const Outcomes outcomes(entry.second, history);
         return entry.second.began && std::ranges::none_of(history.log, [&](const auto& each) {

@@ -22,7 +22,7 @@ ENUM_NAMES(Acknowledgement);
 using Position = std::pair<std::string, std::int64_t>;
 
 /// A record that poll() returned to a member.
-struct Delivery {
+struct ShareDelivery {
     Position position;
     std::int64_t count;  // The delivery count that the broker stated.
     sim::EventId event;
@@ -39,10 +39,10 @@ struct Group {
     std::int64_t delivery_limit = 5;
     /// An event by which a fetch of the group had completed.
     std::optional<sim::EventId> began = std::nullopt;
-    std::deque<Delivery> deliveries = {};  // In chronological order.
+    std::deque<ShareDelivery> deliveries = {};  // In chronological order.
 };
 
-struct History {
+struct ShareGroupHistory {
     struct Record {
         sim::EventId sent;
         sim::EventId read;
@@ -57,10 +57,10 @@ struct History {
 };
 
 /// Returns the findings of the four guarantees whose names start with "share.".
-std::vector<Findings> check(const History& history);
+std::vector<Findings> check(const ShareGroupHistory& history);
 /// Returns an account for each topic of each group. Requires: The run must have ended.
-std::vector<ReaderAccount> accounts_of(const History& history, const RunState& run);
+std::vector<ReaderAccount> accounts_of(const ShareGroupHistory& history, const RunState& run);
 /// Returns true if each group has started, and no record that Kafka owes to it is outstanding.
-bool is_complete(const History& history);
+bool is_complete(const ShareGroupHistory& history);
 
 }  // namespace assize::checkers::share

@@ -94,7 +94,7 @@ const Stretch* GroupPartition::stretch_with(std::size_t read_span, std::int64_t 
 std::vector<GroupPartition> histories_of(const state::Ledger& ledger) {
     std::map<std::pair<std::uint32_t, std::uint32_t>, GroupPartition> all;
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
-        if (!read_span.is_of_group()) continue;
+        if (!read_span.concerns_group()) continue;
         GroupPartition& history = all[{read_span.group, read_span.partition}];
         history.group = read_span.group;
         history.partition = read_span.partition;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

@@ -12,27 +12,27 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Passes the event to `to` if the event's type is one of `Facts`. Returns true if the event was
+/// Passes the event to `to` if the event's type is one of `Events`. Returns true if the event was
 /// passed.
-template <class... Facts, class To>
-bool hand_over(const EventOf<Facts...>& event, To& to) {
-    const auto hand = [&](const auto* fact) {
-        if (fact) to.on(*fact, event);
-        return fact != nullptr;
+template <class... Payloads, class To>
+bool hand_over(const EventOf<Payloads...>& event, To& to) {
+    const auto hand = [&](const auto* payload) {
+        if (payload) to.on(*payload, event);
+        return payload != nullptr;
     };
-    return (hand(event.template as<Facts>()) || ...);
+    return (hand(event.template as<Payloads>()) || ...);
 }
 
 }  // namespace
 
 void Ledger::on_event(const Events& event) {
     CHECKER_ASSERT(!is_provisional_, "a provisional ledger sees no event");
-    if (hand_over(FactsOfLogs(event), logs_)) return;
-    if (hand_over(FactsOfSends(event), sends_)) return;
-    if (hand_over(FactsOfReadSpans(event), read_spans_)) return;
+    if (hand_over(WrittenBatchEvents(event), logs_)) return;
+    if (hand_over(SendEvents(event), sends_)) return;
+    if (hand_over(ReadSpanEvents(event), read_spans_)) return;
     // Do not return here, because `commits_` also needs the end of a transaction.
-    hand_over(FactsOfTransactions(event), transactions_);
-    if (hand_over(FactsOfCommits(event), commits_)) return;
+    hand_over(TransactionCallEvents(event), transactions_);
+    if (hand_over(CommitEvents(event), commits_)) return;
     if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
         have_readers_caught_up_ = awaited->caught_up;
     } else if (const auto* died = event.as<sim::ProcessDied>()) {

@@ -17,7 +17,7 @@
 #include "checkers/state/clients/transactions.h"
 #include "checkers/state/cluster/written_batches.h"
 #include "checkers/state/record_index.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -39,29 +39,29 @@ namespace assize::checkers::state {
 /// Source: docs/kafka/invariants.md#histories-of-clients.
 class Ledger : sim::NonCopyable {
 public:
-    using FactsOfLogs =
+    using WrittenBatchEvents =
         EventOf<model::BatchAppended, model::HighWatermarkMoved, model::LogStartMoved,
                 model::LogTruncated, model::BecameLeader, model::LogCreated, model::LogLoaded,
                 model::LogTruncationFlushed, model::LogRestarted, model::LogCleaned,
                 model::TxnMarkerAppended, model::ProducersExpired, model::SegmentDeleted,
                 model::TopicDeleted, sim::HostWiped>;
-    using FactsOfSends = EventOf<model::SendInvoked, model::SendEnded, model::ProducerBatchSent,
-                                 model::ProducerBatchAcknowledged, model::ProducerBatchRetried,
-                                 model::ProducerBatchFailed, model::ProducerBatchSplit>;
-    using FactsOfReadSpans =
+    using SendEvents = EventOf<model::SendInvoked, model::SendEnded, model::ProducerBatchSent,
+                               model::ProducerBatchAcknowledged, model::ProducerBatchRetried,
+                               model::ProducerBatchFailed, model::ProducerBatchSplit>;
+    using ReadSpanEvents =
         EventOf<model::RecordDelivered, model::ReaderAssigned, model::ConsumerPositionSet,
                 model::FinalReadEnded, model::RecordProcessed, model::RecordTransformed,
                 model::PartitionAssigned, model::PartitionRevoked>;
-    using FactsOfTransactions =
+    using TransactionCallEvents =
         EventOf<model::TransactionBegan, model::TransactionEndBegan, model::TransactionEnded,
                 model::MessageSent, model::MessageReceived>;
-    using FactsOfCommits =
+    using CommitEvents =
         EventOf<model::OffsetCommitBegan, model::OffsetCommitEnded, model::OffsetCommitted,
                 model::CommittedOffsetRemoved, model::TransactionOffsetSent,
                 model::TransactionEnded, model::OffsetPending, model::PendingOffsetsDecided,
                 model::CoordinatorLoaded, model::PartitionChanged>;
-    using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions,
-                              FactsOfCommits, EventOf<sim::ProcessDied, model::ConsumersAwaited>>;
+    using Events = EventOfAll<WrittenBatchEvents, SendEvents, ReadSpanEvents, TransactionCallEvents,
+                              CommitEvents, EventOf<sim::ProcessDied, model::ConsumersAwaited>>;
 
     /// The arguments must outlive this object. `history` must receive each event before the ledger
     /// does.
@@ -99,7 +99,7 @@ public:
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
     const Sends& sends() const { return sends_; }
-    const Logs& logs() const { return logs_; }
+    const WrittenBatches& logs() const { return logs_; }
     const ReadSpans& read_spans() const { return read_spans_; }
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
@@ -149,7 +149,7 @@ private:
     Names readers_;
     Transactions transactions_{trace_, words_};
     Sends sends_{trace_, partitions_, words_, transactions_};
-    mutable Logs logs_{history_, partitions_, sends_};
+    mutable WrittenBatches logs_{history_, partitions_, sends_};
     ReadSpans read_spans_{trace_, partitions_, words_, sends_, groups_, readers_};
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;

@@ -13,7 +13,8 @@ namespace {
 constexpr int kMaxPlaces = 32;
 
 /// Returns the offsets after which the final read continued at another leader.
-std::set<std::int64_t> offsets_before_new_leader(const ReadSpan* read, const Logs::Partition& log) {
+std::set<std::int64_t> offsets_before_new_leader(const ReadSpan* read,
+                                                 const WrittenBatches::Partition& log) {
     std::set<std::int64_t> offsets;
     for (const Leadership& each : log.leaderships()) {
         if (!read || each.event < read->assigned || read->final_read < each.event) continue;
@@ -41,7 +42,7 @@ std::string_view to_string(SendFate fate) {
     return "?";
 }
 
-RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
+RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const WrittenBatches& logs,
                          const ReadSpans& read_spans, const CommittedRead* read)
     : compaction_(std::move(compaction)),
       sees_nodes_(!read),
@@ -58,7 +59,7 @@ RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Logs& 
     enter_deliveries();
     enter_final_reads();
     enter_written();
-    enter_told();
+    enter_reported();
     if (read) enter_seen_fates(*read);
     const LostMarkers lost = find_lost_markers(logs_.written());
     settle_aborted_before_loss(lost);
@@ -214,7 +215,7 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     });
 }
 
-void RecordIndex::enter_told() {
+void RecordIndex::enter_reported() {
     sends_.for_each([&](SendRef ref) {
         const Send send = sends_.at(ref);
         if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) return;
@@ -223,7 +224,7 @@ void RecordIndex::enter_told() {
             offsets_[send.partition].set(send.offset, row);
         }
         update_location(ref, send.partition, send.offset,
-                        [](RecordLocation& at) { at.told = true; });
+                        [](RecordLocation& at) { at.reported = true; });
     });
 }
 
@@ -336,7 +337,7 @@ void RecordIndex::settle_aborted_before_loss(const LostMarkers& lost) {
 }
 
 void RecordIndex::settle_offsets(std::uint32_t partition) {
-    const Logs::Partition& log = logs_.at(partition);
+    const WrittenBatches::Partition& log = logs_.at(partition);
     const ReadSpan* last = final_[partition];
     const std::int64_t start = std::max(log.deleted_below(), last ? last->final_from : 0);
     std::int64_t next = last ? last->final_from : 0;
@@ -382,7 +383,7 @@ void RecordIndex::settle_locations() {
             (!last || location.offset >= last->final_from);
         location.deleted = row->fate == OffsetFate::kDeleted && !is_displaced &&
                            !logs_.loss_before_deletion(location.written, location.offset) &&
-                           (location.delivered != kNoEvent || seen_by_all || location.told);
+                           (location.delivered != kNoEvent || seen_by_all || location.reported);
         location.survives = location.final_read != kNoEvent;
         // If the topic was deleted and the run has no events from brokers, the record counts as
         // deleted unless the final read found it. A new topic with the same name can have a

@@ -25,7 +25,7 @@ struct RecordLocation {
     std::uint32_t next = kNoNumber;
     std::int64_t offset;
     std::uint32_t written = kNoNumber;  // The last batch that a leader wrote at this offset.
-    bool told = false;  // True if the producer reported this offset to the application.
+    bool reported = false;  // True if the producer reported this offset to the application.
     /// True if the final read found the record. If the final read did not reach the offset, true if
     /// the record is in the last leader's log.
     bool survives = false;
@@ -132,7 +132,7 @@ public:
     /// events from brokers.
     /// Requires: `sends`, `logs` and `read_spans` must outlive this object, and must not receive
     /// any more events.
-    RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
+    RecordIndex(Compaction compaction, const Sends& sends, const WrittenBatches& logs,
                 const ReadSpans& read_spans, const CommittedRead* read);
 
     /// Returns the outcome of the transaction that wrote the record at `place`. `place` is a
@@ -199,7 +199,7 @@ private:
     void enter_written();
     void enter_written(std::uint32_t number);
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
-    void enter_told();
+    void enter_reported();
     void enter_seen_fates(const CommittedRead& read);
     void settle_compacted(std::uint32_t partition);
     void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
@@ -210,7 +210,7 @@ private:
     const Compaction compaction_;
     const bool sees_nodes_;
     const Sends& sends_;
-    const Logs& logs_;
+    const WrittenBatches& logs_;
     const ReadSpans& read_spans_;
     std::vector<std::size_t> base_;  // For each producer, the index of its first send.
     /// The locations of all sends. The first part of the vector has the latest location of each

@@ -32,7 +32,7 @@ struct BrokerContext {
     log::LogManager& logs;  // Its directories are open.
     Cpu& cpu;
     metadata::ControlPlane& controllers;
-    Membership& membership;
+    ClusterMembership& membership;
     const RequestTable<BrokerServices>& requests;
     const rpc::ApiVersionTable& offered;
     ZkServices* zookeeper = nullptr;             // Null in KRaft.

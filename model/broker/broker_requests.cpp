@@ -15,7 +15,7 @@
 #include "model/broker/zookeeper/control_handlers.h"
 #include "model/broker/zookeeper/handlers/admin_requests.h"
 #include "model/config/release.h"
-#include "model/metadata/refused_responses.h"
+#include "model/metadata/rejected_responses.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/alter_replica_log_dirs.h"
 #include "model/wire/messages/describe_client_quotas.h"
@@ -32,7 +32,7 @@ namespace {
 
 template <class Request>
 typename Request::Response denied_response(const Request& request, wire::ErrorCode error) {
-    return metadata::refused(request, {error, std::string(to_string(error))});
+    return metadata::rejected(request, {error, std::string(to_string(error))});
 }
 
 template <class Request>
@@ -158,7 +158,7 @@ RequestTable<BrokerServices> make_table_of_3_9() {
     RequestTable<BrokerServices> all = broker_requests();
     for (const auto& rows :
          {zookeeper_topic_requests(), zookeeper_config_requests(), zookeeper_offset_requests(),
-          zookeeper_refused_requests(), zookeeper_control_requests()}) {
+          zookeeper_rejected_requests(), zookeeper_control_requests()}) {
         all = with_rows(std::move(all), rows);
     }
     RequestTable<BrokerServices> table;

@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "model/facts/quota.h"
+#include "model/events/quota.h"
 #include "model/planted_bug_list.h"
 #include "sim/process.h"
 
@@ -142,7 +142,7 @@ sim::Duration ClientQuotaManager::charge(sim::Fiber& fiber, const metadata::Meta
                      .key = key,
                      .amount = charge.amount,
                      .batches = charge.batches,
-                     .refused = waits && (charge.kind == kFetch || charge.kind == kStrictMutation),
+                     .rejected = waits && (charge.kind == kFetch || charge.kind == kStrictMutation),
                      .throttle = throttle,
                      .quota = text,
                      .bound = waits ? wire::millionths(quota->value) / 1'000'000 : 0},

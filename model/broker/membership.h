@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "model/types.h"
 #include "sim/fiber.h"
 
@@ -13,9 +13,9 @@ class Broker;
 /// The way in which one incarnation of a broker joins the cluster, learns its metadata and leaves.
 /// It owns the Broker and determines the order of its start, which differs between KRaft and
 /// ZooKeeper.
-class Membership {
+class ClusterMembership {
 public:
-    virtual ~Membership() = default;
+    virtual ~ClusterMembership() = default;
 
     /// Runs the broker. Returns when it has shut down, by itself or on request.
     virtual void run(sim::Fiber& fiber) = 0;

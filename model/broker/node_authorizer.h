@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "model/config/broker_config.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/metadata/image.h"
 #include "model/rpc/server.h"
 #include "model/security/authorizer.h"

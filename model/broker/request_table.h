@@ -47,14 +47,14 @@ rpc::ApiVersionTable versions_of(const RequestTable<Services>& table) {
 /// Decodes a request. Fails: kUnsupportedVersion; also for some versions that are listed only
 /// because clients check for them: docs/kafka/rules.md#request-versions.
 template <class Request>
-sim::Result<Request, RefusalReason> read_request(const rpc::RequestContext& context,
-                                                 wire::Reader& body) {
+sim::Result<Request, RejectionReason> read_request(const rpc::RequestContext& context,
+                                                   wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     if (!wire::has_version<Request>(version)) {
-        return sim::Failure(RefusalReason::kUnsupportedVersion);
+        return sim::Failure(RejectionReason::kUnsupportedVersion);
     }
     auto request = wire::decode<Request>(body, version);
-    if (!request) return sim::Failure(RefusalReason::kBadBody);
+    if (!request) return sim::Failure(RejectionReason::kBadBody);
     return std::move(*request);
 }
 

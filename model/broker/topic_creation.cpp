@@ -38,7 +38,7 @@ void TopicCreation::ask(sim::Fiber& fiber, const std::string& topic,
     request.topics.push_back(describe(topic));
     constexpr std::int16_t kVersion = wire::CreateTopicsRequest::kVersionMax;
     // The response is not needed: clients repeat their request for the topic.
-    [[maybe_unused]] const auto answer = controllers_.forward(
+    [[maybe_unused]] const auto response = controllers_.forward(
         fiber, wire::ApiKey::kCreateTopics, kVersion,
         wire::Bytes(wire::encode_whole(request, kVersion)), client, fiber.after(kCreationTimeout));
 }

@@ -25,9 +25,9 @@ Connections::Connections(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
 std::vector<BrokerId> Connections::learn(sim::Simulation& simulation,
                                          const wire::MetadataResponse& metadata) {
     std::vector<BrokerId> learnt;
-    for (const auto& told : metadata.brokers) {
-        const BrokerId broker(told.node_id);
-        if (learn(simulation, broker, told.host, told.port)) learnt.push_back(broker);
+    for (const auto& reported : metadata.brokers) {
+        const BrokerId broker(reported.node_id);
+        if (learn(simulation, broker, reported.host, reported.port)) learnt.push_back(broker);
     }
     nodes_.clear();
     for (const BrokerId broker : learnt) nodes_.push_back(brokers_.at(broker));
@@ -118,9 +118,9 @@ void Connections::connect(const Node& node) {
 }
 
 Connections::Node Connections::connect_to(sim::Address address, rpc::ClientOptions options) {
-    options.on_refused_login = [this] {
-        refused_logins_ += 1;
-        if (on_refused_login_) on_refused_login_();
+    options.on_rejected_login = [this] {
+        rejected_logins_ += 1;
+        if (on_rejected_login_) on_rejected_login_();
     };
     return std::make_shared<rpc::Client>(address, std::move(options));
 }

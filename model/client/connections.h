@@ -72,9 +72,9 @@ public:
     /// Returns the number of TLS handshakes and SASL logins that one side refused, on any
     /// connection. Applications get each as SASL_AUTHENTICATION_FAILED. Departs: Java has an
     /// exception of its own for TLS, which has no error code.
-    std::uint32_t refused_logins() const { return refused_logins_; }
+    std::uint32_t rejected_logins() const { return rejected_logins_; }
     /// Sets a function that is called after each of them. It must not wait.
-    void on_refused_login(std::function<void()> call) { on_refused_login_ = std::move(call); }
+    void on_rejected_login(std::function<void()> call) { on_rejected_login_ = std::move(call); }
 
 private:
     using Node = std::shared_ptr<rpc::Client>;
@@ -99,8 +99,8 @@ private:
     std::vector<Node> nodes_;     // The candidates of await_any().
     std::uint32_t failures_ = 0;  // Failed attempts to connect.
     std::uint32_t rebootstraps_ = 0;
-    std::uint32_t refused_logins_ = 0;
-    std::function<void()> on_refused_login_;
+    std::uint32_t rejected_logins_ = 0;
+    std::function<void()> on_rejected_login_;
     sim::Condition attempt_over_;  // Notified when an attempt to connect succeeded or failed.
     sim::TaskGroup attempts_;      // Destroyed first: its fibers use all of the above.
 };

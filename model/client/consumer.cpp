@@ -41,7 +41,7 @@ Consumer::Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
         group_ = std::make_unique<GroupParticipant>(owner, config_, connections_, metadata_,
                                                     assignment_, random_.split("group"), bug);
     }
-    connections_.on_refused_login(
+    connections_.on_rejected_login(
         [this] { assignment_.report({.code = wire::ErrorCode::kSaslAuthenticationFailed}); });
     tasks_.spawn([this](sim::Fiber& fiber) { metadata_.run(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { follow_leaders(fiber); });
@@ -56,7 +56,7 @@ void Consumer::assign(const std::vector<TopicPartition>& partitions) {
                   [&](const auto& entry) { return !sim::contains(partitions, entry.first); });
     for (const TopicPartition& partition : partitions) {
         if (assigned.contains(partition)) continue;
-        PartitionState& state = assignment_.add(partition, metadata_);
+        TopicPartitionState& state = assignment_.add(partition, metadata_);
         const auto reset = reset_policy(config_);
         if (!group_ && reset) state.request_reset(*reset);
     }
@@ -185,7 +185,7 @@ void Consumer::commit_async(sim::Fiber& fiber, std::optional<Offsets> offsets, O
                                    });
 }
 
-sim::Result<CommittedOffsets, ConsumerError> Consumer::committed(
+sim::Result<FetchedOffsets, ConsumerError> Consumer::committed(
     sim::Fiber& fiber, const std::vector<TopicPartition>& partitions) {
     INVARIANT(group_, "only a consumer with a group.id has committed offsets");
     return group_->positions()
@@ -210,8 +210,8 @@ GroupMetadata Consumer::group_metadata() const {
             .instance_id = config_.group_instance_id};
 }
 
-PartitionState& Consumer::assigned(const TopicPartition& partition) {
-    PartitionState* state = assignment_.find(partition);
+TopicPartitionState& Consumer::assigned(const TopicPartition& partition) {
+    TopicPartitionState* state = assignment_.find(partition);
     INVARIANT(state, "a consumer is asked about a partition that it is assigned");
     return *state;
 }
@@ -232,7 +232,7 @@ sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::collect(sim:
         std::advance(turn, static_cast<std::ptrdiff_t>(polled_first_ % partitions.size()));
     }
     for (std::size_t i = 0; i < partitions.size() && left > 0; ++i) {
-        PartitionState& state = *turn->second;
+        TopicPartitionState& state = *turn->second;
         if (++turn == partitions.end()) turn = partitions.begin();
         if (state.paused() || !state.has_fetched()) continue;
         auto records = state.take(incarnation_, left);

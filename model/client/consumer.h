@@ -111,7 +111,7 @@ public:
                       OnCommitted done = {});
     /// Returns the committed offsets of the group. Waits for open transactions that include some.
     /// Fails: REQUEST_TIMED_OUT after default.api.timeout.ms; errors of the coordinator.
-    sim::Result<CommittedOffsets, ConsumerError> committed(
+    sim::Result<FetchedOffsets, ConsumerError> committed(
         sim::Fiber& fiber, const std::vector<TopicPartition>& partitions);
 
     /// Commits automatically if configured, revokes all partitions, and leaves the group unless the
@@ -131,7 +131,7 @@ private:
     };
 
     sim::Result<void, ConsumerError> check_positions() const;
-    PartitionState& assigned(const TopicPartition& partition);
+    TopicPartitionState& assigned(const TopicPartition& partition);
     sim::Result<std::vector<PartitionRecords>, ConsumerError> collect(sim::Fiber& fiber);
     bool has_fetched_data() const;
     void await_something(sim::Fiber& fiber, sim::Deadline deadline);

@@ -39,9 +39,9 @@ sim::Result<void, wire::ErrorCode> Coordinator::find(sim::Fiber& fiber, sim::Dea
 void Coordinator::look_up() {
     is_looking_ = true;
     lookups_.spawn([this](sim::Fiber& fiber) {
-        const std::uint32_t refused = connections_.refused_logins();
+        const std::uint32_t rejected = connections_.rejected_logins();
         lookup_error_ = ask_any_broker(fiber);
-        if (lookup_error_ == kNotAvailable && refused != connections_.refused_logins()) {
+        if (lookup_error_ == kNotAvailable && rejected != connections_.rejected_logins()) {
             lookup_error_ = wire::ErrorCode::kSaslAuthenticationFailed;
         }
         failed_lookups_ = connection_ ? 0 : failed_lookups_ + 1;
@@ -63,11 +63,11 @@ wire::ErrorCode Coordinator::ask_any_broker(sim::Fiber& fiber) {
                                                .coordinator_keys = {group_}};
     auto pending = broker->send(fiber, request, versions::kFindCoordinator);
     if (!pending || !pending->wait(fiber, deadline)) return kNotAvailable;
-    const auto answer = pending->get(fiber);
-    if (!answer || answer->coordinators.empty()) return kNotAvailable;
-    const auto& told = answer->coordinators.front();
-    if (told.error_code != wire::ErrorCode::kNone) return told.error_code;
-    return connect_to(fiber, BrokerId(told.node_id), told.host, told.port);
+    const auto response = pending->get(fiber);
+    if (!response || response->coordinators.empty()) return kNotAvailable;
+    const auto& reported = response->coordinators.front();
+    if (reported.error_code != wire::ErrorCode::kNone) return reported.error_code;
+    return connect_to(fiber, BrokerId(reported.node_id), reported.host, reported.port);
 }
 
 wire::ErrorCode Coordinator::choose_any_broker(sim::Fiber& fiber, rpc::Client& asked,
@@ -75,9 +75,9 @@ wire::ErrorCode Coordinator::choose_any_broker(sim::Fiber& fiber, rpc::Client& a
     const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
     auto pending = asked.send(fiber, no_topics, versions::kMetadata);
     if (!pending || !pending->wait(fiber, deadline)) return kNotAvailable;
-    const auto answer = pending->get(fiber);
-    if (!answer || answer->brokers.empty()) return kNotAvailable;
-    const auto& chosen = answer->brokers[random_.below(answer->brokers.size())];
+    const auto response = pending->get(fiber);
+    if (!response || response->brokers.empty()) return kNotAvailable;
+    const auto& chosen = response->brokers[random_.below(response->brokers.size())];
     return connect_to(fiber, BrokerId(chosen.node_id), chosen.host, chosen.port);
 }
 
@@ -90,7 +90,7 @@ wire::ErrorCode Coordinator::connect_to(sim::Fiber& fiber, BrokerId id, const st
     return wire::ErrorCode::kNone;
 }
 
-wire::ErrorCode Coordinator::on_no_answer(const Connection& asked, rpc::RpcError error) {
+wire::ErrorCode Coordinator::on_no_response(const Connection& asked, rpc::RpcError error) {
     if (connection_ == asked) connection_.reset();
     switch (error) {
         case rpc::RpcError::kRefused: return kNotAvailable;

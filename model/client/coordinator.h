@@ -108,19 +108,19 @@ private:
         if (!asked) return sim::Failure(wire::ErrorCode::kCoordinatorNotAvailable);
         const sim::Deadline timed_out = fiber.after(timeout);
         auto pending = asked->send(fiber, request, version, timed_out);
-        if (!pending) return sim::Failure(on_no_answer(asked, pending.error()));
-        bool answered = false;
+        if (!pending) return sim::Failure(on_no_response(asked, pending.error()));
+        bool responded = false;
         sim::Deadline until = timed_out;
         do {
             until = std::min(deadline, timed_out);
-            answered = pending->wait(fiber, until);
-        } while (!answered && until < std::min(deadline, timed_out));
-        if (!answered && deadline < timed_out) {
+            responded = pending->wait(fiber, until);
+        } while (!responded && until < std::min(deadline, timed_out));
+        if (!responded && deadline < timed_out) {
             return sim::Failure(wire::ErrorCode::kRequestTimedOut);
         }
-        auto answer = pending->get(fiber, timed_out);
-        if (!answer) return sim::Failure(on_no_answer(asked, answer.error()));
-        return std::move(*answer);
+        auto response = pending->get(fiber, timed_out);
+        if (!response) return sim::Failure(on_no_response(asked, response.error()));
+        return std::move(*response);
     }
     void look_up();
     wire::ErrorCode ask_any_broker(sim::Fiber& fiber);
@@ -128,7 +128,7 @@ private:
                                       sim::Deadline deadline);
     wire::ErrorCode connect_to(sim::Fiber& fiber, BrokerId id, const std::string& host,
                                std::int32_t port);
-    wire::ErrorCode on_no_answer(const Connection& asked, rpc::RpcError error);
+    wire::ErrorCode on_no_response(const Connection& asked, rpc::RpcError error);
 
     Connections& connections_;
     const std::string group_;

@@ -12,8 +12,8 @@ namespace assize::model::client {
 namespace {
 
 /// Returns true if a response has an older leader than the known one.
-bool is_stale(const PartitionLeader& told, const PartitionLeader& known) {
-    return told.epoch && known.epoch && *told.epoch < *known.epoch;
+bool is_stale(const PartitionLeader& reported, const PartitionLeader& known) {
+    return reported.epoch && known.epoch && *reported.epoch < *known.epoch;
 }
 
 PartitionLeader leader_in(const wire::MetadataResponse::Topic::Partition& partition) {
@@ -36,9 +36,9 @@ void Metadata::run(sim::Fiber& fiber) {
         }
         not_connected_at_.reset();
         if (attempt == Attempt::kNotConnected) not_connected_at_ = fiber.now();
-        if (attempt == Attempt::kAnswered) {
+        if (attempt == Attempt::kResponded) {
             failures_ = 0;
-            without_answer_since_.reset();
+            without_response_since_.reset();
         } else {
             failures_ += 1;
             unchanged_ = 0;
@@ -78,21 +78,21 @@ Metadata::Attempt Metadata::refresh(sim::Fiber& fiber) {
     if (connections_.rebootstraps() != rebootstraps) forget_topics();
     if (!connection) return Attempt::kNotConnected;
     topic_added_ = false;
-    const auto answer = connection->call(fiber, request(), versions::kMetadata);
+    const auto response = connection->call(fiber, request(), versions::kMetadata);
     // A broker that has just started may not know any brokers.
-    if (!answer || answer->brokers.empty()) return Attempt::kNotAnswered;
+    if (!response || response->brokers.empty()) return Attempt::kNoResponse;
     refreshed_at_ = fiber.now();
-    learn(fiber, *answer);
-    return Attempt::kAnswered;
+    learn(fiber, *response);
+    return Attempt::kResponded;
 }
 
 void Metadata::rebootstrap_if_timed_out(sim::Fiber& fiber) {
-    if (!without_answer_since_) without_answer_since_ = fiber.now();
+    if (!without_response_since_) without_response_since_ = fiber.now();
     if (options_.recovery == config::MetadataRecoveryStrategy::kNone) return;
-    if (fiber.now() - *without_answer_since_ <= options_.rebootstrap_trigger) return;
+    if (fiber.now() - *without_response_since_ <= options_.rebootstrap_trigger) return;
     connections_.rebootstrap();
     forget_topics();
-    without_answer_since_ = fiber.now();
+    without_response_since_ = fiber.now();
 }
 
 // After a rebootstrap, no leaders are known until the next response.
@@ -111,68 +111,70 @@ wire::MetadataRequest Metadata::request() const {
     return request;
 }
 
-void Metadata::learn(sim::Fiber& fiber, const wire::MetadataResponse& answer) {
+void Metadata::learn(sim::Fiber& fiber, const wire::MetadataResponse& response) {
     needed_ = topic_added_;
     unchanged_ += 1;
-    const auto learnt = connections_.learn(fiber.process().simulation(), answer);
+    const auto learnt = connections_.learn(fiber.process().simulation(), response);
     brokers_.insert(learnt.begin(), learnt.end());
-    if (all_topics_) learn_names(answer);
-    for (const auto& topic : answer.topics) learn_topic(topic);
+    if (all_topics_) learn_names(response);
+    for (const auto& topic : response.topics) learn_topic(topic);
     on_changed();
 }
 
 // Adds the topics of a response that lists all. Missing topics do not exist.
-void Metadata::learn_names(const wire::MetadataResponse& answer) {
+void Metadata::learn_names(const wire::MetadataResponse& response) {
     for (auto& [known, topic] : topics_) {
         const std::string& name = known;
-        const bool exists =
-            std::ranges::any_of(answer.topics, [&](const auto& told) { return told.name == name; });
+        const bool exists = std::ranges::any_of(
+            response.topics, [&](const auto& reported) { return reported.name == name; });
         if (exists) continue;
         topic = Topic();
         topic.error = wire::ErrorCode::kUnknownTopicOrPartition;
     }
-    for (const auto& told : answer.topics) {
-        if (told.name) topics_.try_emplace(*told.name);
+    for (const auto& reported : response.topics) {
+        if (reported.name) topics_.try_emplace(*reported.name);
     }
 }
 
-void Metadata::learn_topic(const wire::MetadataResponse::Topic& told) {
-    const auto found = topics_.find(told.name.value_or(""));
+void Metadata::learn_topic(const wire::MetadataResponse::Topic& reported) {
+    const auto found = topics_.find(reported.name.value_or(""));
     if (found == topics_.end()) return;
     Topic& topic = found->second;
-    if (told.error_code != wire::ErrorCode::kNone) {
+    if (reported.error_code != wire::ErrorCode::kNone) {
         if (options_.bug != PlantedBug::kEpochOfDeletedTopic) topic.leaders.clear();
         for (PartitionLeader& leader : topic.leaders) leader.broker.reset();
         topic.id.reset();
-        topic.error = told.error_code;
-        has_denial_ = has_denial_ || told.error_code == wire::ErrorCode::kTopicAuthorizationFailed;
-        needed_ = needed_ || is_leader_change_error(told.error_code);
+        topic.error = reported.error_code;
+        has_denial_ =
+            has_denial_ || reported.error_code == wire::ErrorCode::kTopicAuthorizationFailed;
+        needed_ = needed_ || is_leader_change_error(reported.error_code);
         return;
     }
-    topic.error = told.error_code;
-    topic.is_internal = told.is_internal;
-    if (topic.id != told.topic_id) {  // The leader epochs of a new topic start again.
-        topic.id = told.topic_id;
+    topic.error = reported.error_code;
+    topic.is_internal = reported.is_internal;
+    if (topic.id != reported.topic_id) {  // The leader epochs of a new topic start again.
+        topic.id = reported.topic_id;
         if (options_.bug != PlantedBug::kEpochOfDeletedTopic) topic.leaders.clear();
         unchanged_ = 0;
     }
     // Partitions are numbered from 0 without gaps, so an index above their count is invalid.
-    topic.leaders.resize(std::max(told.partitions.size(), topic.leaders.size()));
-    for (const auto& partition : told.partitions) learn_partition(topic, partition);
+    topic.leaders.resize(std::max(reported.partitions.size(), topic.leaders.size()));
+    for (const auto& partition : reported.partitions) learn_partition(topic, partition);
 }
 
-void Metadata::learn_partition(Topic& topic, const wire::MetadataResponse::Topic::Partition& told) {
-    const auto index = static_cast<std::size_t>(told.partition_index);
-    if (told.partition_index < 0 || index >= topic.leaders.size()) return;
+void Metadata::learn_partition(Topic& topic,
+                               const wire::MetadataResponse::Topic::Partition& reported) {
+    const auto index = static_cast<std::size_t>(reported.partition_index);
+    if (reported.partition_index < 0 || index >= topic.leaders.size()) return;
     PartitionLeader& known = topic.leaders[index];
-    const PartitionLeader leader = leader_in(told);
+    const PartitionLeader leader = leader_in(reported);
     if (!is_stale(leader, known)) {
         if (leader.epoch != known.epoch) unchanged_ = 0;
         known = leader;
     }
-    if (told.error_code == wire::ErrorCode::kNone) return;
-    topic.error = told.error_code;
-    needed_ = needed_ || is_leader_change_error(told.error_code);
+    if (reported.error_code == wire::ErrorCode::kNone) return;
+    topic.error = reported.error_code;
+    needed_ = needed_ || is_leader_change_error(reported.error_code);
 }
 
 void Metadata::learn_broker(sim::Fiber& fiber, BrokerId broker, const std::string& host,

@@ -99,14 +99,15 @@ public:
     void request_update();
     /// Updates the leader from a response with NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH
     /// (KIP-951). Ignores other results, and leaders that are not newer.
-    /// `answer` is the result for the partition in `response`, a ProduceResponse or FetchResponse.
-    template <class PartitionAnswer, class Response>
+    /// `response` is the result for the partition in `response`, a ProduceResponse or
+    /// FetchResponse.
+    template <class PartitionResponse, class Response>
     void learn_leader(sim::Fiber& fiber, const TopicPartition& partition,
-                      const PartitionAnswer& answer, const Response& response) {
-        const auto& leader = answer.current_leader;
-        const bool refused = answer.error_code == wire::ErrorCode::kNotLeaderOrFollower ||
-                             answer.error_code == wire::ErrorCode::kFencedLeaderEpoch;
-        if (!refused || leader.leader_id < 0 || leader.leader_epoch < 0) return;
+                      const PartitionResponse& reply, const Response& response) {
+        const auto& leader = reply.current_leader;
+        const bool rejected = reply.error_code == wire::ErrorCode::kNotLeaderOrFollower ||
+                              reply.error_code == wire::ErrorCode::kFencedLeaderEpoch;
+        if (!rejected || leader.leader_id < 0 || leader.leader_epoch < 0) return;
         const BrokerId broker(leader.leader_id);
         for (const auto& endpoint : response.node_endpoints) {
             if (endpoint.node_id != leader.leader_id) continue;
@@ -151,7 +152,7 @@ private:
         bool is_internal = false;
     };
 
-    enum class Attempt : std::uint8_t { kAnswered, kNotAnswered, kNotConnected };
+    enum class Attempt : std::uint8_t { kResponded, kNoResponse, kNotConnected };
 
     void wait_until_due(sim::Fiber& fiber);
     bool backs_off_longer(sim::Fiber& fiber);
@@ -159,10 +160,10 @@ private:
     void rebootstrap_if_timed_out(sim::Fiber& fiber);
     void forget_topics();
     wire::MetadataRequest request() const;
-    void learn(sim::Fiber& fiber, const wire::MetadataResponse& answer);
-    void learn_names(const wire::MetadataResponse& answer);
-    void learn_topic(const wire::MetadataResponse::Topic& told);
-    void learn_partition(Topic& topic, const wire::MetadataResponse::Topic::Partition& told);
+    void learn(sim::Fiber& fiber, const wire::MetadataResponse& response);
+    void learn_names(const wire::MetadataResponse& response);
+    void learn_topic(const wire::MetadataResponse::Topic& reported);
+    void learn_partition(Topic& topic, const wire::MetadataResponse::Topic::Partition& reported);
     void learn_broker(sim::Fiber& fiber, BrokerId broker, const std::string& host,
                       std::int32_t port);
     void learn_leader(const TopicPartition& partition, BrokerId broker, LeaderEpoch epoch);
@@ -186,7 +187,7 @@ private:
     sim::MonotonicInstant refreshed_at_ = sim::MonotonicInstant::origin();
     sim::MonotonicInstant may_ask_at_ = sim::MonotonicInstant::origin();
     std::optional<sim::MonotonicInstant> not_connected_at_;  // Set if the last failure was that.
-    std::optional<sim::MonotonicInstant> without_answer_since_;
+    std::optional<sim::MonotonicInstant> without_response_since_;
     sim::Condition wanted_;
     sim::Condition changed_;
 };

@@ -16,7 +16,7 @@ namespace assize::model::client {
 
 struct OffsetFetchQuery {
     std::optional<std::vector<TopicPartition>> partitions;  // None: all with an offset.
-    RequireStable require_stable;
+    StableOffsets require_stable;
     MemberIdentity member = {};  // Only for members of the protocol `consumer`.
 };
 
@@ -24,7 +24,7 @@ struct OffsetFetchQuery {
 /// Requires: the query lists partitions if the offsets are in ZooKeeper.
 /// Fails: like Coordinator::call(); the first error in the response, such as
 /// UNSTABLE_OFFSET_COMMIT.
-sim::Result<CommittedOffsets, wire::ErrorCode> fetch_offsets(
+sim::Result<FetchedOffsets, wire::ErrorCode> fetch_offsets(
     sim::Fiber& fiber, Coordinator& coordinator, const OffsetFetchQuery& question,
     sim::Deadline deadline = sim::Deadline::never());
 

@@ -21,7 +21,7 @@ struct OffsetAndMetadata {
 
 using Offsets = std::map<TopicPartition, OffsetAndMetadata>;
 /// None for a partition without a committed offset.
-using CommittedOffsets = std::map<TopicPartition, std::optional<OffsetAndMetadata>>;
+using FetchedOffsets = std::map<TopicPartition, std::optional<OffsetAndMetadata>>;
 
 /// The membership of a consumer, as the consumer knows it. A transaction that commits its offsets
 /// includes it, so that the group rejects offsets of a member that has lost its partitions
@@ -36,7 +36,7 @@ struct GroupMetadata {
 };
 
 /// Whether a response waits until no transaction with offsets of the group is open.
-enum class RequireStable : std::uint8_t { kNo, kYes };
+enum class StableOffsets : std::uint8_t { kNo, kYes };
 
 /// The id of a member in its group, and its generation or member epoch.
 struct MemberIdentity {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/client.h"
-#include "model/facts/transaction_client.h"
+#include "model/events/client.h"
+#include "model/events/transaction_client.h"
 #include "model/wire/murmur2.h"
 #include "sim/process.h"
 #include "sim/scope_exit.h"
@@ -18,9 +18,9 @@ auto not_written(wire::ErrorCode error) {
     return sim::Failure(SendError{error, Fate::kNotWritten});
 }
 
-std::unique_ptr<TransactionState> transactions_of(const config::ProducerConfig& config) {
+std::unique_ptr<ProducerTransactionState> transactions_of(const config::ProducerConfig& config) {
     if (!config.enable_idempotence) return nullptr;
-    return std::make_unique<TransactionState>(TransactionState::Options{
+    return std::make_unique<ProducerTransactionState>(ProducerTransactionState::Options{
         .transactional_id = config.transactional_id,
         .timeout_ms =
             static_cast<std::int32_t>(config.transaction_timeout / sim::Duration::milliseconds(1)),
@@ -34,7 +34,7 @@ auto not_idempotent() {
     return sim::Failure(TransactionError{wire::ErrorCode::kInvalidTxnState, Kind::kIllegalCall});
 }
 
-TransactionOutcome outcome_of(const TransactionResult& result, const TransactionCall& call) {
+TransactionOutcome outcome_of(const TransactionCallResult& result, const TransactionCall& call) {
     if (result) return TransactionOutcome::kDone;
     const bool unknown = result.error().kind == Kind::kUnknown || call.maybe_done;
     return unknown ? TransactionOutcome::kUnknown : TransactionOutcome::kRefused;
@@ -57,7 +57,7 @@ Producer::Producer(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
                    config_.partitioner_adaptive_partitioning_enable, random_.split("partitioner")),
       completion_(config_, accumulator_, transactions_.get(), metadata_, random_.split("backoff")),
       tasks_(owner) {
-    connections_.on_refused_login([this] { metadata_.changed().notify_all(); });
+    connections_.on_rejected_login([this] { metadata_.changed().notify_all(); });
     tasks_.spawn([this](sim::Fiber& fiber) { metadata_.run(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { follow_leaders(fiber); });
     tasks_.spawn([this](sim::Fiber& fiber) { expire_old_batches(fiber); });
@@ -160,7 +160,7 @@ sim::Result<std::int32_t, SendError> Producer::choose_partition(sim::Fiber& fibe
 
 sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions_of(
     sim::Fiber& fiber, std::string_view topic, std::size_t at_least, sim::Deadline deadline) {
-    const std::uint32_t refused = connections_.refused_logins();
+    const std::uint32_t rejected = connections_.rejected_logins();
     for (bool is_fresh = false;; is_fresh = true) {
         const auto* leaders = metadata_.topic(topic);
         if (leaders && leaders->size() >= at_least) return leaders;
@@ -174,7 +174,7 @@ sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions
         if (leaders || is_denied) metadata_.request_update();
         const std::uint64_t seen = metadata_.version();
         const bool in_time = metadata_.changed().wait_until(fiber, deadline, [&] {
-            return metadata_.version() != seen || connections_.refused_logins() != refused;
+            return metadata_.version() != seen || connections_.rejected_logins() != rejected;
         });
         if (!in_time) {
             fiber.incarnation().emit(ProducerTimedOut{Awaited::kMetadata},
@@ -271,7 +271,7 @@ NodeSender* Producer::sender_to(BrokerId broker) {
     NodeSender* sender = made.get();
     senders_.emplace(broker, std::move(made));
     tasks_.spawn([sender](sim::Fiber& fiber) { sender->send_all(fiber); });
-    tasks_.spawn([sender](sim::Fiber& fiber) { sender->take_answers(fiber); });
+    tasks_.spawn([sender](sim::Fiber& fiber) { sender->take_responses(fiber); });
     return sender;
 }
 
@@ -296,22 +296,22 @@ void Producer::expire_old_batches(sim::Fiber& fiber) {
     }
 }
 
-// Emits a fact about the open transaction.
+// Emits an event about the open transaction.
 template <class F>
-void Producer::emit_transaction(sim::Fiber& fiber, const F& fact) const {
+void Producer::emit_transaction(sim::Fiber& fiber, const F& event) const {
     const sim::Subject subject =
         transaction_subject(fiber, *config_.transactional_id, *transaction_identity_);
-    fiber.incarnation().emit(fact,
+    fiber.incarnation().emit(event,
                              sim::About{.changed = sim::Changed::kYes, .subjects = {subject}});
 }
 
-TransactionResult Producer::init_transactions(sim::Fiber& fiber) {
+TransactionCallResult Producer::init_transactions(sim::Fiber& fiber) {
     if (!transactions_) return not_idempotent();
     const auto call = TRY(transactions_->initialize());
     return transaction_sender_->await(fiber, call, fiber.after(config_.max_block));
 }
 
-TransactionResult Producer::begin_transaction(sim::Fiber& fiber) {
+TransactionCallResult Producer::begin_transaction(sim::Fiber& fiber) {
     if (!transactions_) return not_idempotent();
     const auto begun = transactions_->begin();
     if (!begun) return begun;
@@ -325,8 +325,9 @@ TransactionResult Producer::begin_transaction(sim::Fiber& fiber) {
     return {};
 }
 
-TransactionResult Producer::send_offsets_to_transaction(sim::Fiber& fiber, const Offsets& offsets,
-                                                        const GroupMetadata& group) {
+TransactionCallResult Producer::send_offsets_to_transaction(sim::Fiber& fiber,
+                                                            const Offsets& offsets,
+                                                            const GroupMetadata& group) {
     if (!transactions_) return not_idempotent();
     if (offsets.empty()) return {};
     const auto call = transactions_->send_offsets(
@@ -342,15 +343,16 @@ TransactionResult Producer::send_offsets_to_transaction(sim::Fiber& fiber, const
     return transaction_sender_->await(fiber, *call, fiber.after(config_.max_block));
 }
 
-TransactionResult Producer::commit_transaction(sim::Fiber& fiber) {
+TransactionCallResult Producer::commit_transaction(sim::Fiber& fiber) {
     return end_transaction(fiber, End::kCommit, fiber.after(config_.max_block));
 }
 
-TransactionResult Producer::abort_transaction(sim::Fiber& fiber) {
+TransactionCallResult Producer::abort_transaction(sim::Fiber& fiber) {
     return end_transaction(fiber, End::kAbort, fiber.after(config_.max_block));
 }
 
-TransactionResult Producer::end_transaction(sim::Fiber& fiber, End end, sim::Deadline deadline) {
+TransactionCallResult Producer::end_transaction(sim::Fiber& fiber, End end,
+                                                sim::Deadline deadline) {
     if (!transactions_) return not_idempotent();
     const bool commit = end == End::kCommit;
     const auto call = TRY(commit ? transactions_->begin_commit() : transactions_->begin_abort());

@@ -76,28 +76,28 @@ public:
 
     /// Obtains the producer id and epoch, which fences earlier producers with the transactional.id
     /// and ends their open transaction. Must be called once, before all others.
-    TransactionResult init_transactions(sim::Fiber& fiber);
+    TransactionCallResult init_transactions(sim::Fiber& fiber);
     /// Begins a transaction: it includes all records sent until it ends.
-    TransactionResult begin_transaction(sim::Fiber& fiber);
+    TransactionCallResult begin_transaction(sim::Fiber& fiber);
     /// Adds offsets of a group, which are committed with the transaction. An abortable error means
     /// that the consumer with this metadata has lost its partitions (KIP-447).
-    TransactionResult send_offsets_to_transaction(sim::Fiber& fiber, const Offsets& offsets,
-                                                  const GroupMetadata& group);
+    TransactionCallResult send_offsets_to_transaction(sim::Fiber& fiber, const Offsets& offsets,
+                                                      const GroupMetadata& group);
     /// Sends all records of the transaction, then commits it.
     /// Fails: kAbortable if a record or an offset could not be written.
-    TransactionResult commit_transaction(sim::Fiber& fiber);
+    TransactionCallResult commit_transaction(sim::Fiber& fiber);
     /// Aborts the transaction. Unsent records fail with TRANSACTION_ABORTABLE; written ones are not
     /// returned to consumers with isolation.level=read_committed.
-    TransactionResult abort_transaction(sim::Fiber& fiber);
+    TransactionCallResult abort_transaction(sim::Fiber& fiber);
     /// Returns the number of the last transaction; the first is 1.
     std::int64_t transaction() const { return transaction_; }
 
 private:
     enum class End : std::uint8_t { kAbort, kCommit };
 
-    TransactionResult end_transaction(sim::Fiber& fiber, End end, sim::Deadline deadline);
+    TransactionCallResult end_transaction(sim::Fiber& fiber, End end, sim::Deadline deadline);
     template <class F>
-    void emit_transaction(sim::Fiber& fiber, const F& fact) const;
+    void emit_transaction(sim::Fiber& fiber, const F& event) const;
     sim::Result<SentRecord, SendError> add_record(sim::Fiber& fiber, const ProducerRecord& record,
                                                   SendCallback callback);
 
@@ -123,14 +123,15 @@ private:
     sim::Random random_;
     Connections connections_;
     Metadata metadata_;
-    std::unique_ptr<TransactionState> transactions_;  // Null if the producer is not idempotent.
+    std::unique_ptr<ProducerTransactionState>
+        transactions_;  // Null if the producer is not idempotent.
     RecordAccumulator accumulator_;
     StickyPartitioner partitioner_;
     Completion completion_;
     std::unique_ptr<TransactionSender> transaction_sender_;  // Null if transactions_ is null.
     std::int64_t transaction_ = 0;
-    std::optional<ProducerIdentity> transaction_identity_;  // Identity at its begin.
-    TransactionCallPtr ending_;                             // The last call to end a transaction.
+    std::optional<ProducerIdAndEpoch> transaction_identity_;  // Identity at its begin.
+    TransactionCallPtr ending_;                               // The last call to end a transaction.
     std::map<BrokerId, std::unique_ptr<NodeSender>> senders_;
     bool look_for_leaders_ = false;  // A queue has no assigned leader.
     sim::Condition first_batch_;     // Notified when a batch is added and there was none.

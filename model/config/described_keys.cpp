@@ -15,14 +15,15 @@ namespace {
 
 using Synonym = DescribedKey::Synonym;
 
-std::optional<std::string> default_at(const BrokerSettings& broker, const KeyFacts* facts) {
-    const auto text = facts ? default_of(broker.release, *facts) : std::nullopt;
+std::optional<std::string> default_at(const BrokerSettings& broker,
+                                      const KeyDefinition* definition) {
+    const auto text = definition ? default_of(broker.release, *definition) : std::nullopt;
     return text ? std::optional(std::string(*text)) : std::nullopt;
 }
 
 /// Returns the canonical text of a value that was validated when it was set.
-std::string canonical(const KeyFacts& facts, const std::string& text) {
-    return canonical_text(facts, text).value_or(text);
+std::string canonical(const KeyDefinition& definition, const std::string& text) {
+    return canonical_text(definition, text).value_or(text);
 }
 
 std::array<std::pair<const Settings*, Source>, 3> places_of(const BrokerSettings& broker) {
@@ -34,8 +35,8 @@ std::array<std::pair<const Settings*, Source>, 3> places_of(const BrokerSettings
 /// Returns the values of a broker's key and of its synonyms, the strongest first. Synonyms before
 /// the first value of the key itself are omitted, as in Kafka.
 std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& broker) {
-    const KeyFacts* facts = find_key(broker.release, Scope::kBroker, key);
-    const bool is_secret = !facts || facts->type == KeyType::kPassword;
+    const KeyDefinition* definition = find_key(broker.release, Scope::kBroker, key);
+    const bool is_secret = !definition || definition->type == KeyType::kPassword;
     std::vector<Synonym> synonyms;
     const auto add = [&](std::string_view name, std::optional<std::string> value, Source source) {
         if (!value || (synonyms.empty() && name != key)) return;
@@ -48,7 +49,7 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
         }
     }
     for (const std::string_view name : Words(broker_synonyms(key))) {
-        const KeyFacts* synonym = name == key ? facts : find_key(Scope::kBroker, name);
+        const KeyDefinition* synonym = name == key ? definition : find_key(Scope::kBroker, name);
         add(name, default_at(broker, synonym), Source::kDefault);
     }
     return synonyms;
@@ -57,12 +58,12 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
 }  // namespace
 
 std::optional<std::string> value_at_broker(std::string_view key, const BrokerSettings& broker) {
-    const KeyFacts* facts = find_key(broker.release, Scope::kBroker, key);
+    const KeyDefinition* definition = find_key(broker.release, Scope::kBroker, key);
     for (const auto& [settings, source] : places_of(broker)) {
         if (auto text = sim::optional_at(*settings, key))
-            return facts ? canonical(*facts, *text) : *text;
+            return definition ? canonical(*definition, *text) : *text;
     }
-    return default_at(broker, facts);
+    return default_at(broker, definition);
 }
 
 namespace {
@@ -74,13 +75,14 @@ std::string in_unit_of(std::string_view key, std::string_view broker_key, const 
     return number && *number >= 0 ? std::to_string(*number * factor) : text;
 }
 
-std::optional<std::string> inherited_value(const KeyFacts& facts, const BrokerSettings& broker) {
-    for (const std::string_view name : Words(facts.broker_keys)) {
+std::optional<std::string> inherited_value(const KeyDefinition& definition,
+                                           const BrokerSettings& broker) {
+    for (const std::string_view name : Words(definition.broker_keys)) {
         if (const auto text = value_at_broker(name, broker)) {
-            return in_unit_of(facts.name, name, *text);
+            return in_unit_of(definition.name, name, *text);
         }
     }
-    return default_at(broker, &facts);
+    return default_at(broker, &definition);
 }
 
 std::string_view first_of(std::string_view words) {
@@ -88,18 +90,18 @@ std::string_view first_of(std::string_view words) {
 }
 
 /// Describes a key that the resource either sets itself or inherits from the broker.
-DescribedKey describe(const KeyFacts& facts, const Settings& own, Source source,
+DescribedKey describe(const KeyDefinition& definition, const Settings& own, Source source,
                       const BrokerSettings& broker) {
-    DescribedKey key{.name = std::string(facts.name), .facts = &facts};
-    if (!facts.broker_keys.empty()) {
-        key.synonyms = synonyms_of(first_of(facts.broker_keys), broker);
+    DescribedKey key{.name = std::string(definition.name), .definition = &definition};
+    if (!definition.broker_keys.empty()) {
+        key.synonyms = synonyms_of(first_of(definition.broker_keys), broker);
     }
-    if (const auto text = sim::optional_at(own, facts.name)) {
-        key.value = canonical(facts, *text);
+    if (const auto text = sim::optional_at(own, definition.name)) {
+        key.value = canonical(definition, *text);
         key.synonyms.insert(key.synonyms.begin(),
-                            Synonym{std::string(facts.name), key.value, source});
+                            Synonym{std::string(definition.name), key.value, source});
     } else {
-        key.value = inherited_value(facts, broker);
+        key.value = inherited_value(definition, broker);
     }
     if (!key.synonyms.empty()) key.source = key.synonyms.front().source;
     return key;
@@ -108,12 +110,12 @@ DescribedKey describe(const KeyFacts& facts, const Settings& own, Source source,
 std::vector<DescribedKey> describe_all(Scope scope, const Settings& own, Source source,
                                        const BrokerSettings& broker) {
     std::vector<DescribedKey> keys;
-    for (const KeyFacts& facts : facts_of(scope)) {
-        DescribedKey key = describe(facts, own, source, broker);
+    for (const KeyDefinition& definition : definitions_of(scope)) {
+        DescribedKey key = describe(definition, own, source, broker);
         // An internal key is listed if it is set: for a group, also by the broker.
         const bool is_set =
-            scope == Scope::kGroup ? key.source != Source::kDefault : own.contains(facts.name);
-        if (!facts.is_internal || is_set) keys.push_back(std::move(key));
+            scope == Scope::kGroup ? key.source != Source::kDefault : own.contains(definition.name);
+        if (!definition.is_internal || is_set) keys.push_back(std::move(key));
     }
     return keys;
 }
@@ -122,9 +124,10 @@ std::vector<DescribedKey> describe_all(Scope scope, const Settings& own, Source 
 
 std::vector<DescribedKey> describe_broker(const BrokerSettings& broker) {
     std::set<std::string, std::less<>> names;
-    for (const KeyFacts& facts : facts_of(Scope::kBroker)) {
-        if (facts.is_internal || !find_key(broker.release, Scope::kBroker, facts.name)) continue;
-        names.emplace(facts.name);
+    for (const KeyDefinition& definition : definitions_of(Scope::kBroker)) {
+        if (definition.is_internal || !find_key(broker.release, Scope::kBroker, definition.name))
+            continue;
+        names.emplace(definition.name);
     }
     for (const auto& [settings, source] : places_of(broker)) {
         for (const auto& [name, text] : *settings) names.insert(name);
@@ -132,7 +135,7 @@ std::vector<DescribedKey> describe_broker(const BrokerSettings& broker) {
     std::vector<DescribedKey> keys;
     for (const std::string& name : names) {
         DescribedKey key{.name = name,
-                         .facts = find_key(broker.release, Scope::kBroker, name),
+                         .definition = find_key(broker.release, Scope::kBroker, name),
                          .synonyms = synonyms_of(name, broker)};
         if (!key.is_sensitive()) key.value = value_at_broker(name, broker);
         if (!key.synonyms.empty()) key.source = key.synonyms.front().source;
@@ -146,7 +149,7 @@ std::vector<DescribedKey> describe_all_brokers(const Settings& of_all) {
     std::vector<DescribedKey> keys;
     for (const auto& [name, text] : of_all) {
         DescribedKey key{.name = name,
-                         .facts = find_key(Scope::kBroker, name),
+                         .definition = find_key(Scope::kBroker, name),
                          .source = Source::kDynamicDefaultBroker,
                          .synonyms = synonyms_of(name, {none, of_all, none})};
         std::erase_if(key.synonyms, [](const Synonym& each) {
@@ -161,7 +164,7 @@ std::vector<DescribedKey> describe_all_brokers(const Settings& of_all) {
 std::vector<DescribedKey> describe_topic(const Settings& own, const BrokerSettings& broker) {
     std::vector<DescribedKey> keys = describe_all(Scope::kTopic, own, Source::kTopic, broker);
     std::erase_if(keys, [&](const DescribedKey& key) {
-        return key.facts && !find_key(broker.release, Scope::kTopic, key.name);
+        return key.definition && !find_key(broker.release, Scope::kTopic, key.name);
     });
     return keys;
 }
@@ -172,16 +175,16 @@ namespace {
 /// default.
 void inherit_setting(DescribedKey& key, const BrokerSettings& broker) {
     for (const auto& [settings, source] : places_of(broker)) {
-        for (const std::string_view name : Words(key.facts->broker_keys)) {
+        for (const std::string_view name : Words(key.definition->broker_keys)) {
             const auto text = sim::optional_at(*settings, name);
             if (!text) continue;
             key.source = source;
-            key.value = in_unit_of(key.name, name, canonical(*key.facts, *text));
+            key.value = in_unit_of(key.name, name, canonical(*key.definition, *text));
             return;
         }
     }
     key.source = Source::kDefault;
-    key.value = default_at(broker, key.facts);
+    key.value = default_at(broker, key.definition);
 }
 
 }  // namespace
@@ -202,8 +205,8 @@ std::vector<DescribedKey> describe_new_topic(const Settings& own, const BrokerSe
 std::vector<DescribedKey> describe_group(const Settings& own, const BrokerSettings& broker) {
     std::vector<DescribedKey> keys = describe_all(Scope::kGroup, own, Source::kGroup, broker);
     for (DescribedKey& key : keys) {
-        if (!key.facts->broker_keys.empty()) continue;
-        if (auto text = default_at(broker, key.facts)) {
+        if (!key.definition->broker_keys.empty()) continue;
+        if (auto text = default_at(broker, key.definition)) {
             key.synonyms.push_back({key.name, std::move(text), Source::kDefault});
         }
     }

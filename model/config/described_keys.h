@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/values.h"
 
 namespace assize::model::config {
@@ -40,14 +40,15 @@ struct DescribedKey {
     };
 
     std::string name;
-    const KeyFacts* facts = nullptr;  // Null if Kafka does not have the key: its value is hidden.
+    const KeyDefinition* definition =
+        nullptr;  // Null if Kafka does not have the key: its value is hidden.
     std::optional<std::string> value = std::nullopt;
     Source source = Source::kDefault;
     std::vector<Synonym> synonyms = {};  // All places that have a value, the strongest first.
 
-    bool is_sensitive() const { return !facts || facts->type == KeyType::kPassword; }
+    bool is_sensitive() const { return !definition || definition->type == KeyType::kPassword; }
     /// Requires: the key is one of a broker.
-    bool is_read_only() const { return !facts || facts->update == Update::kReadOnly; }
+    bool is_read_only() const { return !definition || definition->update == Update::kReadOnly; }
 };
 
 /// Returns the effective value of a broker's key, or none if it is null.

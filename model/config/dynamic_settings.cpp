@@ -25,7 +25,7 @@ std::vector<std::string> parts_of(std::string_view list) {
 }
 
 /// Returns why a running broker cannot change the key to any value, or an empty text if it can.
-std::string_view config_error_of(const KeyFacts& key, Brokers whose) {
+std::string_view config_error_of(const KeyDefinition& key, Brokers whose) {
     switch (key.update) {
         case Update::kReadOnly: return "Cannot update these configs dynamically";
         case Update::kListener:
@@ -40,7 +40,8 @@ std::string_view config_error_of(const KeyFacts& key, Brokers whose) {
 }
 
 /// Returns true if a number of threads changes by more than a factor of two.
-bool changes_too_much(const KeyFacts& key, const std::string& value, const BrokerSettings& now) {
+bool changes_too_much(const KeyDefinition& key, const std::string& value,
+                      const BrokerSettings& now) {
     if (!key.counts_threads) return false;
     const auto before = read_number(value_at_broker(key.name, now).value_or(""));
     const auto after = read_number(canonical_text(key, value).value_or(""));
@@ -65,10 +66,10 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
         settings.erase(key);
         return true;
     }
-    const KeyFacts* facts = find_key(scope, key);
-    if (!facts || facts->type != KeyType::kList) return false;
+    const KeyDefinition* definition = find_key(scope, key);
+    if (!definition || definition->type != KeyType::kList) return false;
     const auto* now = sim::lookup(settings, key);
-    std::vector<std::string> parts = parts_of(now ? *now : facts->default_text.value_or(""));
+    std::vector<std::string> parts = parts_of(now ? *now : definition->default_text.value_or(""));
     for (std::string& each : parts_of(value)) {
         const auto found = std::ranges::find(parts, each);
         if (operation == Operation::kSubtract) {
@@ -87,7 +88,7 @@ std::optional<std::string> find_config_error(const Settings& after, Brokers whos
                                              const BrokerConfig& config,
                                              const BrokerSettings& now) {
     for (const auto& [name, value] : after) {
-        const KeyFacts* key = find_key(config.release, Scope::kBroker, name);
+        const KeyDefinition* key = find_key(config.release, Scope::kBroker, name);
         if (!key) continue;
         if (const auto obstacle = config_error_of(*key, whose); !obstacle.empty()) {
             return fmt::format("{}: {}", obstacle, name);

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/parse.h"
 #include "model/config/value.h"
 
@@ -16,28 +16,28 @@ namespace assize::model::config {
 /// its default and the allowed values.
 template <class C>
 struct Key {
-    const KeyFacts* facts;
+    const KeyDefinition* definition;
     std::string_view none_text = {};  // See Format.
     /// True if a later key in a finer unit sets the same member, and wins: `log.roll.hours`.
     bool coarser = false;
 
     /// Returns false if the text is not a valid value.
-    bool (*read)(C& config, std::string_view text, const Format& format);
-    std::optional<std::string> (*write)(const C& config, const Format& format);
+    bool (*read)(C& config, std::string_view text, const ValueFormat& format);
+    std::optional<std::string> (*write)(const C& config, const ValueFormat& format);
 
-    Format format() const { return {.key = *facts, .none_text = none_text}; }
+    ValueFormat format() const { return {.key = *definition, .none_text = none_text}; }
 };
 
 /// Sets `member` to the value of the text. Returns false if the text is not a valid value.
 template <class T>
-bool read_member(T& member, std::string_view text, const Format& format) {
+bool read_member(T& member, std::string_view text, const ValueFormat& format) {
     auto value = Value<T>::read(text, format);
     if (value) member = std::move(*value);
     return value.has_value();
 }
 
 template <class T>
-std::optional<std::string> write_member(const T& member, const Format& format) {
+std::optional<std::string> write_member(const T& member, const ValueFormat& format) {
     return Value<T>::write(member, format);
 }
 

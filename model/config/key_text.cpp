@@ -14,9 +14,10 @@ namespace assize::model::config {
 
 namespace {
 
-/// Returns true if the key allows the number. `read` converts the numbers in KeyFacts::allowed.
+/// Returns true if the key allows the number. `read` converts the numbers in
+/// KeyDefinition::allowed.
 template <class Read>
-bool is_allowed(const KeyFacts& key, std::int64_t number, Read read) {
+bool is_allowed(const KeyDefinition& key, std::int64_t number, Read read) {
     for (const std::string_view each : Words(key.allowed, '|')) {
         const auto dots = each.find("..");
         if (dots == std::string_view::npos) {
@@ -46,7 +47,7 @@ bool is_replica(std::string_view text) {
            is_number(text.substr(colon + 1));
 }
 
-bool is_allowed(const KeyFacts& key, std::string_view word) {
+bool is_allowed(const KeyDefinition& key, std::string_view word) {
     if (key.allowed.empty()) return true;
     if (key.allowed == "nonempty") return !word.empty();
     if (key.allowed == "replicas") return is_replica(word);
@@ -58,14 +59,15 @@ bool is_allowed(const KeyFacts& key, std::string_view word) {
     return false;
 }
 
-std::optional<std::string> integer(const KeyFacts& key, std::string_view text, std::int64_t most) {
+std::optional<std::string> integer(const KeyDefinition& key, std::string_view text,
+                                   std::int64_t most) {
     const auto number = read_number(text);
     if (!number || *number > most || *number < -most - 1) return std::nullopt;
     if (!is_allowed(key, *number, read_number)) return std::nullopt;
     return std::to_string(*number);
 }
 
-std::optional<std::string> list(const KeyFacts& key, std::string_view text) {
+std::optional<std::string> list(const KeyDefinition& key, std::string_view text) {
     if (key.allowed == "replicas" && text == "*") return std::string(text);
     std::vector<std::string_view> parts;
     for (const std::string_view each : Words(text, ',')) {
@@ -75,11 +77,11 @@ std::optional<std::string> list(const KeyFacts& key, std::string_view text) {
     return fmt::format("{}", fmt::join(parts, ","));
 }
 
-constexpr std::int64_t kExponentMost = 400;  // Beyond what a double can hold.
+constexpr std::int64_t kMaxExponent = 400;  // Beyond what a double can hold.
 
 std::optional<std::int64_t> read_exponent(std::string_view text) {
     const auto exponent = read_number(text);
-    if (!exponent || *exponent < -kExponentMost || *exponent > kExponentMost) return std::nullopt;
+    if (!exponent || *exponent < -kMaxExponent || *exponent > kMaxExponent) return std::nullopt;
     return exponent;
 }
 
@@ -104,7 +106,7 @@ std::string_view trimmed(std::string_view text) {
     return text.substr(begin, text.find_last_not_of(kBlanks) + 1 - begin);
 }
 
-std::optional<std::string> canonical_text(const KeyFacts& key, std::string_view text) {
+std::optional<std::string> canonical_text(const KeyDefinition& key, std::string_view text) {
     text = trimmed(text);
     switch (key.type) {
         case KeyType::kBoolean: {
@@ -132,7 +134,7 @@ std::optional<std::string> canonical_text(const KeyFacts& key, std::string_view 
     return std::string(text);
 }
 
-std::string allowed_values(const KeyFacts& key) {
+std::string allowed_values(const KeyDefinition& key) {
     if (key.type == KeyType::kBoolean) return "true or false";
     if (key.allowed == "nonempty") return "a text that is not empty";
     if (key.allowed == "replicas") return "* or a list of partition:broker";
@@ -211,14 +213,14 @@ std::string Decimal::write() const {
 }
 
 std::int64_t Decimal::per_million() const {
-    constexpr std::int64_t kMost = 1'000'000'000'000;
+    constexpr std::int64_t kMax = 1'000'000'000'000;
     std::int64_t number = 0;
     for (std::int64_t i = 0; i < exponent + 6; ++i) {
         const auto at = static_cast<std::size_t>(i);
         number = number * 10 + (at < digits.size() ? digits[at] - '0' : 0);
-        if (digits.empty() || number > kMost) break;
+        if (digits.empty() || number > kMax) break;
     }
-    number = std::min(number, kMost);
+    number = std::min(number, kMax);
     return negative ? -number : number;
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 
 namespace assize::model::config {
 
@@ -18,10 +18,10 @@ std::string lowered(std::string_view text);
 /// Returns the value as Kafka describes it after reading it: "5" for " +5 ", "0.25" for ".25",
 /// "compact,delete" for "compact, delete".
 /// Returns none if the key does not allow the value.
-std::optional<std::string> canonical_text(const KeyFacts& key, std::string_view text);
+std::optional<std::string> canonical_text(const KeyDefinition& key, std::string_view text);
 
 /// Describes the allowed values in messages: "at least 1", "from 0 to 1", "one of "a", "b"".
-std::string allowed_values(const KeyFacts& key);
+std::string allowed_values(const KeyDefinition& key);
 
 /// Java's text for "not a number", which Decimal does not represent.
 inline constexpr std::string_view kNan = "NaN";

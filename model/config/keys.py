@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Generates C++ from keys.tsv, the table of Kafka's configuration keys.
 
-    keys.py OUTPUT          writes the source that defines facts_of() of key_facts.h, and keys() of
-                            key.h
+    keys.py OUTPUT          writes the source that defines definitions_of() of key_definitions.h,
+                            and keys() of key.h
 
 A member of a config struct holds the value of each key that has the member's name, without the
 unit: `replica_lag_time_max` holds `replica.lag.time.max.ms`.
@@ -91,9 +91,9 @@ def bindings(headers: str, struct: str, known: dict[str, str]) -> list[str]:
             code.append(
                 f"        {{find_key(kScope<C>, {text(name)}), {text(NONE_TEXTS.get(member, ''))}, "
                 f"{str(name != names[-1]).lower()}, "
-                "[](C& config, std::string_view text, const Format& format) "
+                "[](C& config, std::string_view text, const ValueFormat& format) "
                 f"{{ return read_member(config.{member}, text, format); }}, "
-                "[](const C& config, const Format& format) "
+                "[](const C& config, const ValueFormat& format) "
                 f"{{ return write_member(config.{member}, format); }}}},"
             )
     return code + ["    };", "    return kKeys;", "}", ""]
@@ -112,10 +112,10 @@ def source(table: Path) -> str:
     code = ['#include "model/config/key.h"', "", "namespace assize::model::config {", ""]
     code.append("namespace {")
     for scope, name in SCOPES.items():
-        code.append(f"constexpr KeyFacts {name}Keys[] = {{")
+        code.append(f"constexpr KeyDefinition {name}Keys[] = {{")
         code.extend(rows[scope][key] for key in sorted(rows[scope]))
         code.append("};")
-    code += ["}  // namespace", "", "std::span<const KeyFacts> facts_of(Scope scope) {"]
+    code += ["}  // namespace", "", "std::span<const KeyDefinition> definitions_of(Scope scope) {"]
     code.append("    switch (scope) {")
     code += [f"        case Scope::{name}: return {name}Keys;" for name in SCOPES.values()]
     code += ["    }", "    return {};", "}", ""]

@@ -27,7 +27,7 @@ constexpr std::string_view scope_name(Scope scope) {
     return "?";
 }
 
-ConfigError bad_value(const KeyFacts& key, std::string_view value) {
+ConfigError bad_value(const KeyDefinition& key, std::string_view value) {
     const std::string allowed = allowed_values(key);
     return ConfigError{
         .key = std::string(key.name),
@@ -258,13 +258,13 @@ sim::Result<Settings, ConfigError> canonical_settings(Release release, Scope sco
                                                       UnknownKeys unknown) {
     Settings canonical;
     for (const auto& [name, value] : settings) {
-        const KeyFacts* key = find_key(scope, name);
+        const KeyDefinition* key = find_key(scope, name);
         if (!key && scope == Scope::kBroker) key = find_listener_key(name);
         if (!key && unknown == UnknownKeys::kIgnored) continue;
         if (!key) return sim::Failure(unknown_key(scope, name));
-        const KeyFacts facts = in_release(release, *key);
-        auto text = canonical_text(facts, value);
-        if (!text) return sim::Failure(ConfigError{name, bad_value(facts, value).message});
+        const KeyDefinition definition = in_release(release, *key);
+        auto text = canonical_text(definition, value);
+        if (!text) return sim::Failure(ConfigError{name, bad_value(definition, value).message});
         canonical.emplace(name, std::move(*text));
     }
     return canonical;
@@ -275,8 +275,8 @@ std::optional<ConfigError> check(const C& config) {
     for (const Key<C>& key : keys<C>()) {
         if (key.coarser) continue;
         const auto text = key.write(config, key.format());
-        const KeyFacts facts = in_release(release_for_ranges(config), *key.facts);
-        if (text && !canonical_text(facts, *text)) return bad_value(facts, *text);
+        const KeyDefinition definition = in_release(release_for_ranges(config), *key.definition);
+        if (text && !canonical_text(definition, *text)) return bad_value(definition, *text);
     }
     return find_conflict(config);
 }
@@ -286,13 +286,13 @@ sim::Result<C, ConfigError> parse_onto(C config, const Settings& settings, Unkno
     const auto canonical =
         TRY(canonical_settings(release_for_ranges(config), kScope<C>, settings, unknown));
     // There are hundreds of keys and few settings: the keys are not compared by name.
-    std::vector<const KeyFacts*> given;
+    std::vector<const KeyDefinition*> given;
     for (const auto& setting : canonical) given.push_back(find_key(kScope<C>, setting.first));
     for (const Key<C>& key : keys<C>()) {  // In this order the finer unit wins.
-        if (!sim::contains(given, key.facts)) continue;
-        const std::string& text = canonical.find(key.facts->name)->second;
+        if (!sim::contains(given, key.definition)) continue;
+        const std::string& text = canonical.find(key.definition->name)->second;
         if (!key.read(config, text, key.format())) {
-            return sim::Failure(bad_value(*key.facts, text));
+            return sim::Failure(bad_value(*key.definition, text));
         }
     }
     if (auto error = settle(config, settings)) return sim::Failure(std::move(*error));

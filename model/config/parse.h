@@ -6,7 +6,7 @@
 
 #include "model/config/broker_config.h"
 #include "model/config/client_config.h"
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/topic_config.h"
 #include "model/config/values.h"
 #include "sim/result.h"

@@ -7,9 +7,10 @@ namespace assize::model::config {
 
 namespace {
 
-/// The keys whose range differs in Kafka 3.9, with that range in the notation of KeyFacts::allowed.
-/// Source: a comparison of KafkaConfig.configDef and LogConfig.configKeys in 3.9.2 and 4.4.0.
-/// Departs: Kafka 3.9 also accepts num.replica.fetchers below 1, but cannot replicate then.
+/// The keys whose range differs in Kafka 3.9, with that range in the notation of
+/// KeyDefinition::allowed. Source: a comparison of KafkaConfig.configDef and LogConfig.configKeys
+/// in 3.9.2 and 4.4.0. Departs: Kafka 3.9 also accepts num.replica.fetchers below 1, but cannot
+/// replicate then.
 constexpr std::pair<std::string_view, std::string_view> kRangesOf39[] = {
     {"controller.quorum.append.linger.ms", ""},
     {"controller.quorum.election.backoff.max.ms", ""},
@@ -31,7 +32,7 @@ constexpr std::pair<std::string_view, std::string_view> kRangesOf39[] = {
 
 }  // namespace
 
-KeyFacts in_release(Release release, KeyFacts key) {
+KeyDefinition in_release(Release release, KeyDefinition key) {
     if (release == Release::k4_4) return key;
     for (const auto& [name, allowed] : kRangesOf39) {
         if (name == key.name) key.allowed = allowed;
@@ -40,7 +41,7 @@ KeyFacts in_release(Release release, KeyFacts key) {
 }
 
 bool range_depends_on_release(Scope scope, std::string_view name) {
-    const KeyFacts* key = find_key(scope, name);
+    const KeyDefinition* key = find_key(scope, name);
     return key && in_release(Release::k3_9, *key).allowed != key->allowed;
 }
 

@@ -9,7 +9,7 @@
 namespace assize::model::config {
 
 /// Returns the key with the range that it has in a release.
-KeyFacts in_release(Release release, KeyFacts key);
+KeyDefinition in_release(Release release, KeyDefinition key);
 
 /// Returns true if the scope has this key, and the releases allow different values for it.
 bool range_depends_on_release(Scope scope, std::string_view name);

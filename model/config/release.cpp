@@ -153,16 +153,16 @@ bool has_api(Release release, ApiKey api) {
     return release == Release::k4_4 || find_api_of_3_9(api);
 }
 
-const KeyFacts* find_key(Release release, Scope scope, std::string_view name) {
-    const KeyFacts* key = find_key(scope, name);
-    if (key && key->is_of_plugin) return nullptr;
+const KeyDefinition* find_key(Release release, Scope scope, std::string_view name) {
+    const KeyDefinition* key = find_key(scope, name);
+    if (key && key->is_plugin_key) return nullptr;
     if (release == Release::k3_9 && scope == Scope::kTopic &&
         std::ranges::count(kTopicKeysSince4, name) > 0)
         return nullptr;
     return key && key->needs_zookeeper && release == Release::k4_4 ? nullptr : key;
 }
 
-std::optional<std::string_view> default_of(Release release, const KeyFacts& key) {
+std::optional<std::string_view> default_of(Release release, const KeyDefinition& key) {
     if (release == Release::k4_4 || !key.default_in_3_9) return key.default_text;
     return key.default_in_3_9 == "null" ? std::nullopt : key.default_in_3_9;
 }
@@ -171,7 +171,7 @@ BrokerConfig broker_defaults(Release release) {
     if (release == Release::k4_4) return {};
     static const BrokerConfig kOf39 = [] {
         Settings changed;
-        for (const KeyFacts& key : facts_of(Scope::kBroker)) {
+        for (const KeyDefinition& key : definitions_of(Scope::kBroker)) {
             if (!key.default_in_3_9 || reason_without_effect(Scope::kBroker, key.name)) continue;
             changed.emplace(key.name, *key.default_in_3_9);
         }
@@ -190,8 +190,9 @@ std::optional<std::string_view> why_unavailable(Release release, Scope scope, st
             }
         }
     }
-    const KeyFacts* facts = find_key(scope, key);
-    if (!facts || !facts->needs_zookeeper || release == Release::k3_9) return std::nullopt;
+    const KeyDefinition* definition = find_key(scope, key);
+    if (!definition || !definition->needs_zookeeper || release == Release::k3_9)
+        return std::nullopt;
     return "only a cluster with ZooKeeper has this key";
 }
 

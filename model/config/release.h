@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "model/config/broker_config.h"
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/values.h"
 #include "model/wire/api_key.h"
 
@@ -36,10 +36,10 @@ std::int16_t usable_version(Release release, wire::ApiKey api, std::int16_t want
 bool has_api(Release release, wire::ApiKey api);
 
 /// Returns null if the release does not have the key, or if it belongs to a plugin.
-const KeyFacts* find_key(Release release, Scope scope, std::string_view name);
+const KeyDefinition* find_key(Release release, Scope scope, std::string_view name);
 
 /// Returns the default of a key in a release. None for null and for required keys.
-std::optional<std::string_view> default_of(Release release, const KeyFacts& key);
+std::optional<std::string_view> default_of(Release release, const KeyDefinition& key);
 
 /// Returns the configuration of a broker of that release without any settings.
 BrokerConfig broker_defaults(Release release);

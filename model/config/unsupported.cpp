@@ -15,11 +15,11 @@ namespace {
 using Of = WithoutEffect::Of;
 
 bool applies_to(Of of, Scope scope) {
-    const bool is_of_node = scope == Scope::kBroker || scope == Scope::kTopic;
+    const bool concerns_node = scope == Scope::kBroker || scope == Scope::kTopic;
     switch (of) {
         case Of::kAll: return true;
-        case Of::kNodes: return is_of_node;
-        case Of::kClients: return !is_of_node;
+        case Of::kNodes: return concerns_node;
+        case Of::kClients: return !concerns_node;
         case Of::kProducers: return scope == Scope::kProducer;
     }
     return false;
@@ -73,7 +73,8 @@ std::vector<std::string> notes_on(Scope scope, const Settings& settings, Release
     std::vector<std::pair<std::string, std::vector<std::string>>> by_reason;
     for (const auto& [key, value] : settings) {
         std::string reason;
-        const KeyFacts* of_listener = scope == Scope::kBroker ? find_listener_key(key) : nullptr;
+        const KeyDefinition* of_listener =
+            scope == Scope::kBroker ? find_listener_key(key) : nullptr;
         const std::string_view name = of_listener ? of_listener->name : key;
         if (!find_key(scope, name)) {
             reason = reason_unknown(scope, key);
@@ -94,8 +95,8 @@ std::vector<std::string> notes_on(Scope scope, const Settings& settings, Release
     return notes;
 }
 
-std::optional<std::string> refusal_of(std::string_view key) {
-    for (const Refused& each : kRefused) {
+std::optional<std::string> rejection_of(std::string_view key) {
+    for (const Rejected& each : kRefused) {
         if (each.key == key) return fmt::format("'{}' cannot be set: {}", key, each.reason);
     }
     return std::nullopt;

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/values.h"
 
 namespace assize::model::config {
@@ -133,11 +133,11 @@ inline constexpr Retired kRetired[] = {
 };
 
 /// Rejected keys of clients, because the scenario determines them.
-struct Refused {
+struct Rejected {
     std::string_view key;
     std::string_view reason;
 };
-inline constexpr Refused kRefused[] = {
+inline constexpr Rejected kRefused[] = {
     {"transactional.id", "`transactional_id` in [[producer]] or [[pipeline]] sets it"},
     {"group.id", "`group` in [[consumer]] or [[pipeline]] sets it"},
     {"enable.auto.commit",
@@ -160,6 +160,6 @@ std::vector<std::string> notes_on(Scope scope, const Settings& settings,
                                   Release release = Release::k4_4);
 
 /// Returns the reason why a client cannot have this key, or none if it can.
-std::optional<std::string> refusal_of(std::string_view key);
+std::optional<std::string> rejection_of(std::string_view key);
 
 }  // namespace assize::model::config

@@ -25,7 +25,8 @@ constexpr std::string_view kClassesOfAssignors = "org.apache.kafka.clients.consu
 
 }  // namespace
 
-std::optional<AutoOffsetReset> Value<AutoOffsetReset>::read(std::string_view text, const Format&) {
+std::optional<AutoOffsetReset> Value<AutoOffsetReset>::read(std::string_view text,
+                                                            const ValueFormat&) {
     for (const auto& [value, name] : kAutoOffsetResets) {
         if (name == text) return value;
     }
@@ -36,7 +37,7 @@ std::optional<AutoOffsetReset> Value<AutoOffsetReset>::read(std::string_view tex
 }
 
 std::optional<std::string> Value<AutoOffsetReset>::write(const AutoOffsetReset& value,
-                                                         const Format&) {
+                                                         const ValueFormat&) {
     for (const auto& [each, name] : kAutoOffsetResets) {
         if (each == value) return std::string(name);
     }
@@ -55,18 +56,18 @@ sim::Duration unit_of(std::string_view key) {
     return 1_ms;
 }
 
-std::optional<BrokerId> Value<BrokerId>::read(std::string_view text, const Format& format) {
+std::optional<BrokerId> Value<BrokerId>::read(std::string_view text, const ValueFormat& format) {
     const auto id = Value<std::int32_t>::read(text, format);
     if (!id) return std::nullopt;
     return BrokerId(*id);
 }
-std::optional<std::string> Value<BrokerId>::write(BrokerId value, const Format&) {
+std::optional<std::string> Value<BrokerId>::write(BrokerId value, const ValueFormat&) {
     return std::to_string(value.value());
 }
 
 // Values beyond the range of sim::Duration become its minimum or maximum.
 std::optional<sim::Duration> Value<sim::Duration>::read(std::string_view text,
-                                                        const Format& format) {
+                                                        const ValueFormat& format) {
     const auto count = read_number(text);
     if (!count) return std::nullopt;
     const std::int64_t unit = unit_of(format.key.name).nanoseconds();
@@ -74,37 +75,38 @@ std::optional<sim::Duration> Value<sim::Duration>::read(std::string_view text,
     if (*count < -sim::Duration::max().nanoseconds() / unit) return -sim::Duration::max();
     return sim::Duration::nanoseconds(*count * unit);
 }
-std::optional<std::string> Value<sim::Duration>::write(sim::Duration value, const Format& format) {
+std::optional<std::string> Value<sim::Duration>::write(sim::Duration value,
+                                                       const ValueFormat& format) {
     if (value != sim::Duration::max()) return std::to_string(value / unit_of(format.key.name));
     return format.key.type == KeyType::kLong
                ? std::to_string(std::numeric_limits<std::int64_t>::max())
                : std::to_string(std::numeric_limits<std::int32_t>::max());
 }
 
-std::optional<Ratio> Value<Ratio>::read(std::string_view text, const Format&) {
+std::optional<Ratio> Value<Ratio>::read(std::string_view text, const ValueFormat&) {
     if (text == kNan) return Ratio::nan();
     const auto number = Decimal::read(text);
     if (!number) return std::nullopt;
     return Ratio{static_cast<std::int32_t>(number->per_million())};
 }
-std::optional<std::string> Value<Ratio>::write(Ratio value, const Format&) {
+std::optional<std::string> Value<Ratio>::write(Ratio value, const ValueFormat&) {
     if (value == Ratio::nan()) return std::string(kNan);
     return Decimal::read(fmt::format("{}e-6", value.per_million))->write();
 }
 
 std::optional<std::vector<std::string>> Value<std::vector<std::string>>::read(std::string_view text,
-                                                                              const Format&) {
+                                                                              const ValueFormat&) {
     std::vector<std::string> list;
     for (const std::string_view each : Words(text, ',')) list.emplace_back(each);
     return list;
 }
 std::optional<std::string> Value<std::vector<std::string>>::write(
-    const std::vector<std::string>& value, const Format&) {
+    const std::vector<std::string>& value, const ValueFormat&) {
     return fmt::format("{}", fmt::join(value, ","));
 }
 
 std::optional<std::vector<Assignor>> Value<std::vector<Assignor>>::read(std::string_view text,
-                                                                        const Format& format) {
+                                                                        const ValueFormat& format) {
     std::vector<Assignor> list;
     for (const std::string_view each : Words(text, ',')) {
         const auto assignor = EnumValue<Assignor>::read(each, format);
@@ -114,7 +116,7 @@ std::optional<std::vector<Assignor>> Value<std::vector<Assignor>>::read(std::str
     return list;
 }
 std::optional<std::string> Value<std::vector<Assignor>>::write(const std::vector<Assignor>& value,
-                                                               const Format&) {
+                                                               const ValueFormat&) {
     std::string text;
     for (const Assignor assignor : value) {
         for (const auto& [each, name] : spellings(assignor)) {
@@ -125,7 +127,7 @@ std::optional<std::string> Value<std::vector<Assignor>>::write(const std::vector
     return text;
 }
 
-std::optional<CleanupPolicy> Value<CleanupPolicy>::read(std::string_view text, const Format&) {
+std::optional<CleanupPolicy> Value<CleanupPolicy>::read(std::string_view text, const ValueFormat&) {
     bool deletes = false;
     bool compacts = false;
     for (const std::string_view each : Words(text, ',')) {

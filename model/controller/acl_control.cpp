@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t kAclRecordsMax = 10'000;  // For one request.
 
 auto too_many_acls() {
-    return refuse(ErrorCode::kPolicyViolation, "Cannot change more than 10000 ACLs at once.");
+    return reject(ErrorCode::kPolicyViolation, "Cannot change more than 10000 ACLs at once.");
 }
 
 }  // namespace
@@ -26,11 +26,11 @@ Decision<ControllerResult<wire::CreateAclsResponse>> create_acls(
     std::set<security::AclBinding> added;
     for (const auto& creation : request.creations) {
         const auto acl = metadata::to_binding(creation, creation.resource_pattern_type);
-        auto& answer = result.response.results.emplace_back();
+        auto& response = result.response.results.emplace_back();
         if (const auto checked = metadata::check_new_acl(acl); !checked) {
-            const Refusal& refusal = checked.error();
-            if (refusal.code != ErrorCode::kInvalidRequest) return sim::Failure(refusal);
-            answer = {refusal.code, refusal.message};
+            const Rejection& rejection = checked.error();
+            if (rejection.code != ErrorCode::kInvalidRequest) return sim::Failure(rejection);
+            response = {rejection.code, rejection.message};
         } else if (!view.image.acls->contains(acl) && added.insert(acl).second) {
             const std::uint64_t most_significant = random.next();
             const Uuid id(most_significant, random.next());

@@ -77,19 +77,20 @@ ErrorCode validate(const ClusterView& view, BrokerId sender, const PartitionRegi
     return eligible ? ErrorCode::kNone : ErrorCode::kIneligibleReplica;
 }
 
-void describe(const PartitionRegistration& partition, ResponsePartition& answer) {
-    answer.leader_id = partition.leader ? partition.leader->value() : -1;
-    answer.leader_epoch = partition.leader_epoch.value();
-    answer.isr = metadata::to_wire(partition.isr);
-    answer.leader_recovery_state = static_cast<std::int8_t>(partition.leader_recovery_state);
-    answer.partition_epoch = partition.partition_epoch.value();
+void describe(const PartitionRegistration& partition, ResponsePartition& response) {
+    response.leader_id = partition.leader ? partition.leader->value() : -1;
+    response.leader_epoch = partition.leader_epoch.value();
+    response.isr = metadata::to_wire(partition.isr);
+    response.leader_recovery_state = static_cast<std::int8_t>(partition.leader_recovery_state);
+    response.partition_epoch = partition.partition_epoch.value();
 }
 
 void alter(const ClusterView& view, BrokerId sender, const PartitionRef& partition,
-           const Wanted& wanted, ResponsePartition& answer, std::vector<MetadataRecord>& records) {
+           const Wanted& wanted, ResponsePartition& response,
+           std::vector<MetadataRecord>& records) {
     const std::vector<Member> isr = isr_of(wanted);
-    answer.error_code = validate(view, sender, partition.registration, wanted, isr);
-    if (answer.error_code != ErrorCode::kNone) return;
+    response.error_code = validate(view, sender, partition.registration, wanted, isr);
+    if (response.error_code != ErrorCode::kNone) return;
 
     const ElectionRules rules = election_rules(view, partition.topic);
     PartitionChangeBuilder builder(view, partition, Liveness{.image = view.image}, rules.min_isr);
@@ -98,17 +99,17 @@ void alter(const ClusterView& view, BrokerId sender, const PartitionRef& partiti
     for (const Member& member : isr) builder.isr.push_back(member.broker);
     builder.leader_recovery_state = LeaderRecoveryState(wanted.leader_recovery_state);
     const auto change = builder.build();
-    if (!change) return describe(partition.registration, answer);
+    if (!change) return describe(partition.registration, response);
 
     records.push_back(*change);
     const auto after = metadata::merge(partition.registration, *change);
     INVARIANT(after.has_value(), "what the controller decides fits to its image");
     // The change may complete a reassignment that moves the leader away.
     if (after->leader != sender) {
-        answer.error_code = ErrorCode::kNewLeaderElected;
+        response.error_code = ErrorCode::kNewLeaderElected;
         return;
     }
-    describe(*after, answer);
+    describe(*after, response);
 }
 
 }  // namespace
@@ -129,24 +130,24 @@ Decision<ControllerResult<wire::AlterPartitionResponse>> alter_partition(
         of_topic.topic_id = topic.topic_id;
         of_topic.topic_name = topic.topic_name;
         for (const Wanted& wanted : topic.partitions) {
-            ResponsePartition& answer = of_topic.partitions.emplace_back();
-            answer.partition_index = wanted.partition_index;
+            ResponsePartition& response = of_topic.partitions.emplace_back();
+            response.partition_index = wanted.partition_index;
             if (!found) {
-                answer.error_code =
+                response.error_code =
                     by_id ? ErrorCode::kUnknownTopicId : ErrorCode::kUnknownTopicOrPartition;
                 continue;
             }
             const PartitionRegistration* partition = found->partition(wanted.partition_index);
             if (!partition) {
-                answer.error_code = ErrorCode::kUnknownTopicOrPartition;
+                response.error_code = ErrorCode::kUnknownTopicOrPartition;
                 continue;
             }
             if (!seen.emplace(found->id, wanted.partition_index).second) {
-                answer.error_code = ErrorCode::kInvalidRequest;
+                response.error_code = ErrorCode::kInvalidRequest;
                 continue;
             }
             alter(view, broker->id, PartitionRef{*found, wanted.partition_index, *partition},
-                  wanted, answer, result.records);
+                  wanted, response, result.records);
         }
     }
     return result;

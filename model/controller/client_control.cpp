@@ -58,7 +58,7 @@ bool is_ip_address(std::string_view text) {
 
 Decision<std::span<const QuotaKey>> keys_of(const QuotaEntity& entity) {
     const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidRequest, std::move(why));
+        return reject(ErrorCode::kInvalidRequest, std::move(why));
     };
     if (entity.empty()) return invalid("Invalid empty client quota entity");
     for (const auto& [type, name] : entity) {
@@ -79,7 +79,7 @@ Decision<std::span<const QuotaKey>> keys_of(const QuotaEntity& entity) {
 Decision<void> check_quota(std::span<const QuotaKey> keys, std::string_view name,
                            wire::Float64 value) {
     const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidRequest, std::move(why));
+        return reject(ErrorCode::kInvalidRequest, std::move(why));
     };
     const auto key = std::ranges::find(keys, name, &QuotaKey::name);
     if (key == keys.end()) return invalid(fmt::format("Invalid configuration key {}", name));
@@ -104,7 +104,7 @@ Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
     std::vector<MetadataRecord> records;
     for (const auto& operation : alteration.ops) {
         if (!operations.emplace(operation.key, &operation).second) {
-            return refuse(ErrorCode::kInvalidRequest,
+            return reject(ErrorCode::kInvalidRequest,
                           fmt::format("Duplicate quota key {}", operation.key));
         }
     }
@@ -130,7 +130,7 @@ Decision<std::vector<MetadataRecord>> alter_quotas(const MetadataImage& image,
 ControllerResult<wire::AlterClientQuotasResponse> alter_client_quotas(
     const ClusterView& view, const wire::AlterClientQuotasRequest& request) {
     ControllerResult<wire::AlterClientQuotasResponse> result;
-    std::map<QuotaEntity, Refusal> outcomes;
+    std::map<QuotaEntity, Rejection> outcomes;
     for (const QuotaAlteration& alteration : request.entries) {
         QuotaEntity entity;
         for (const auto& each : alteration.entity) {
@@ -141,15 +141,15 @@ ControllerResult<wire::AlterClientQuotasResponse> alter_client_quotas(
             continue;
         }
         auto records = alter_quotas(view.image, entity, alteration);
-        outcomes[entity] = records ? Refusal{ErrorCode::kNone} : records.error();
+        outcomes[entity] = records ? Rejection{ErrorCode::kNone} : records.error();
         if (records) std::ranges::move(*records, std::back_inserter(result.records));
     }
     for (const auto& [entity, outcome] : outcomes) {
-        auto& answer = result.response.entries.emplace_back();
-        answer.error_code = outcome.code;
-        answer.error_message.reset();
-        if (outcome.code != ErrorCode::kNone) answer.error_message = outcome.message;
-        for (const auto& [type, name] : entity) answer.entity.push_back({type, name});
+        auto& response = result.response.entries.emplace_back();
+        response.error_code = outcome.code;
+        response.error_message.reset();
+        if (outcome.code != ErrorCode::kNone) response.error_message = outcome.message;
+        for (const auto& [type, name] : entity) response.entity.push_back({type, name});
     }
     if (request.validate_only) result.records.clear();
     return result;
@@ -163,10 +163,10 @@ constexpr std::int8_t kMechanisms = 2;  // SCRAM-SHA-256 and SCRAM-SHA-512, from
 
 Decision<void> check_user(const std::string& name, std::int8_t mechanism) {
     if (name.empty()) {
-        return refuse(ErrorCode::kUnacceptableCredential, "Username must not be empty");
+        return reject(ErrorCode::kUnacceptableCredential, "Username must not be empty");
     }
     if (mechanism >= 1 && mechanism <= kMechanisms) return {};
-    return refuse(ErrorCode::kUnsupportedSaslMechanism, "Unknown SCRAM mechanism");
+    return reject(ErrorCode::kUnsupportedSaslMechanism, "Unknown SCRAM mechanism");
 }
 
 using Deletion = wire::AlterUserScramCredentialsRequest::Deletion;
@@ -175,7 +175,7 @@ using Upsertion = wire::AlterUserScramCredentialsRequest::Upsertion;
 Decision<MetadataRecord> alter_credential(const MetadataImage& image, const Deletion& deletion) {
     TRY(check_user(deletion.name, deletion.mechanism));
     if (!image.scram_users->contains({deletion.name, deletion.mechanism})) {
-        return refuse(ErrorCode::kResourceNotFound, "The user has no such credential.");
+        return reject(ErrorCode::kResourceNotFound, "The user has no such credential.");
     }
     wire::RemoveUserScramCredentialRecord record{.name = deletion.name,
                                                  .mechanism = deletion.mechanism};
@@ -186,12 +186,12 @@ Decision<MetadataRecord> alter_credential(const MetadataImage&, const Upsertion&
     TRY(check_user(upsertion.name, upsertion.mechanism));
     if (upsertion.iterations < security::kScramIterationsMin ||
         upsertion.iterations > security::kScramIterationsMax) {
-        return refuse(ErrorCode::kUnacceptableCredential,
+        return reject(ErrorCode::kUnacceptableCredential,
                       fmt::format("The iterations must be between {} and {}.",
                                   security::kScramIterationsMin, security::kScramIterationsMax));
     }
     return MetadataRecord(metadata::to_record(
-        metadata::ScramUser(upsertion.name, upsertion.mechanism),
+        metadata::ScramCredentialKey(upsertion.name, upsertion.mechanism),
         security::scram_credential(static_cast<security::Mechanism>(upsertion.mechanism),
                                    upsertion.salted_password.text(), upsertion.salt.text(),
                                    upsertion.iterations)));
@@ -208,7 +208,7 @@ void alter_credentials(const MetadataImage& image, const Alterations& alteration
         if (known == changes.end()) {
             changes.emplace(alteration.name, alter_credential(image, alteration));
         } else if (known->second) {
-            known->second = refuse(ErrorCode::kDuplicateResource,
+            known->second = reject(ErrorCode::kDuplicateResource,
                                    "A user credential cannot be altered twice in one request");
         }
     }
@@ -223,14 +223,14 @@ ControllerResult<wire::AlterUserScramCredentialsResponse> alter_scram_credential
     alter_credentials(view.image, request.upsertions, changes);
     ControllerResult<wire::AlterUserScramCredentialsResponse> result;
     for (const auto& [user, change] : changes) {
-        auto& answer = result.response.results.emplace_back();
-        answer.user = user;
-        answer.error_message.reset();
+        auto& response = result.response.results.emplace_back();
+        response.user = user;
+        response.error_message.reset();
         if (change) {
             result.records.push_back(*change);
         } else {
-            answer.error_code = change.error().code;
-            answer.error_message = change.error().message;
+            response.error_code = change.error().code;
+            response.error_message = change.error().message;
         }
     }
     return result;

@@ -33,20 +33,20 @@ Decision<void> check_directories(const MetadataImage& image,
                                  const wire::BrokerRegistrationRequest& request) {
     std::vector<Uuid> directories = request.log_dirs;
     if (directories.empty()) {
-        return refuse(ErrorCode::kInvalidRegistration, "No directories specified in request");
+        return reject(ErrorCode::kInvalidRegistration, "No directories specified in request");
     }
     std::sort(directories.begin(), directories.end());
     if (std::adjacent_find(directories.begin(), directories.end()) != directories.end()) {
-        return refuse(ErrorCode::kInvalidRegistration, "Duplicate log directory in registration");
+        return reject(ErrorCode::kInvalidRegistration, "Duplicate log directory in registration");
     }
     if (directories.front() <= metadata::kDirectoryMigrating) {
-        return refuse(ErrorCode::kInvalidRegistration, "Reserved log directory in registration");
+        return reject(ErrorCode::kInvalidRegistration, "Reserved log directory in registration");
     }
     for (const auto& [id, broker] : *image.brokers) {
         if (id.value() == request.broker_id) continue;
         for (const Uuid& directory : broker.directories) {
             if (!std::binary_search(directories.begin(), directories.end(), directory)) continue;
-            return refuse(ErrorCode::kInvalidRegistration,
+            return reject(ErrorCode::kInvalidRegistration,
                           fmt::format("Broker {} is already registered with directory {}",
                                       id.value(), to_string(directory)));
         }
@@ -69,7 +69,7 @@ Decision<void> check_features(const MetadataImage& image,
         if (supported.min_supported_version <= level && level <= supported.max_supported_version) {
             continue;
         }
-        return refuse(ErrorCode::kUnsupportedVersion,
+        return reject(ErrorCode::kUnsupportedVersion,
                       fmt::format("Unable to register because the broker does not support "
                                   "finalized version {} of {}. The broker wants a version between "
                                   "{} and {}, inclusive.",
@@ -93,7 +93,7 @@ Decision<const BrokerRegistration*> check_broker_epoch(const MetadataImage& imag
                                                        std::int32_t broker, std::int64_t epoch) {
     const BrokerRegistration* registration = image.broker(BrokerId(broker));
     if (!registration || registration->epoch.value() != epoch) {
-        return refuse(ErrorCode::kStaleBrokerEpoch, "not the epoch of the broker's registration");
+        return reject(ErrorCode::kStaleBrokerEpoch, "not the epoch of the broker's registration");
     }
     return registration;
 }
@@ -103,18 +103,18 @@ Decision<ControllerResult<wire::BrokerRegistrationResponse>> register_broker(
     std::string_view cluster_id, Offset next_offset,
     const wire::BrokerRegistrationRequest& request) {
     if (request.cluster_id != cluster_id) {
-        return refuse(ErrorCode::kInconsistentClusterId,
+        return reject(ErrorCode::kInconsistentClusterId,
                       fmt::format("Expected cluster ID {}, but got cluster ID {}", cluster_id,
                                   request.cluster_id));
     }
     if (request.broker_id < 0) {
-        return refuse(ErrorCode::kInvalidRegistration, "Broker ids are not negative");
+        return reject(ErrorCode::kInvalidRegistration, "Broker ids are not negative");
     }
     const BrokerId id(request.broker_id);
     const BrokerRegistration* existing = view.image.broker(id);
     const bool same = existing && existing->incarnation_id == request.incarnation_id;
     if (existing && !same && heartbeats.has_valid_session(id, now)) {
-        return refuse(ErrorCode::kDuplicateBrokerRegistration,
+        return reject(ErrorCode::kDuplicateBrokerRegistration,
                       fmt::format("Another broker is registered with that broker id. If the "
                                   "broker was recently restarted this should self-resolve once "
                                   "the heartbeat manager expires the broker's session."));
@@ -147,7 +147,7 @@ Decision<ControllerResult<wire::UnregisterBrokerResponse>> unregister_broker(
     const ClusterView& view, const wire::UnregisterBrokerRequest& request) {
     const BrokerRegistration* broker = view.image.broker(BrokerId(request.broker_id));
     if (!broker) {
-        return refuse(ErrorCode::kBrokerIdNotRegistered,
+        return reject(ErrorCode::kBrokerIdNotRegistered,
                       fmt::format("Broker ID {} is not currently registered", request.broker_id));
     }
     ControllerResult<wire::UnregisterBrokerResponse> result;
@@ -224,7 +224,7 @@ Decision<ControllerResult<wire::BrokerHeartbeatResponse>> process_heartbeat(
     const ClusterView& view, const BrokerHeartbeats& heartbeats,
     const wire::BrokerHeartbeatRequest& request) {
     if (!view.image.broker(BrokerId(request.broker_id))) {
-        return refuse(ErrorCode::kBrokerIdNotRegistered,
+        return reject(ErrorCode::kBrokerIdNotRegistered,
                       fmt::format("Broker ID {} is not registered", request.broker_id));
     }
     const auto broker =
@@ -301,10 +301,10 @@ Decision<ControllerResult<wire::AssignReplicasToDirsResponse>> assign_replicas_t
         TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
     ControllerResult<wire::AssignReplicasToDirsResponse> result;
     for (const auto& directory : request.directories) {
-        auto& answer = result.response.directories.emplace_back();
-        answer.id = directory.id;
+        auto& response = result.response.directories.emplace_back();
+        response.id = directory.id;
         for (const auto& topic : directory.topics) {
-            auto& of_topic = answer.topics.emplace_back();
+            auto& of_topic = response.topics.emplace_back();
             of_topic.topic_id = topic.topic_id;
             for (const auto& partition : topic.partitions) {
                 of_topic.partitions.push_back(

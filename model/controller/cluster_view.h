@@ -7,7 +7,7 @@
 #include "model/metadata/features.h"
 #include "model/metadata/image.h"
 #include "model/metadata/record.h"
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "model/wire/error_code.h"
 
 namespace assize::model::controller {
@@ -18,8 +18,8 @@ using metadata::Decision;
 using metadata::MetadataImage;
 using metadata::MetadataRecord;
 using metadata::PartitionRegistration;
-using metadata::Refusal;
-using metadata::refuse;
+using metadata::reject;
+using metadata::Rejection;
 using metadata::TopicImage;
 using wire::ErrorCode;
 

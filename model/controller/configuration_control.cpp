@@ -26,7 +26,7 @@ using metadata::ConfigResource;
 using metadata::ConfigResourceType;
 
 Decision<void> invalid_request(std::string message) {
-    return refuse(ErrorCode::kInvalidRequest, std::move(message));
+    return reject(ErrorCode::kInvalidRequest, std::move(message));
 }
 
 /// The broker that forwards the request has checked the settings against its own file.
@@ -38,7 +38,7 @@ Decision<void> check_broker(const ClusterView& view, const std::string& name) {
     }
     const BrokerId broker(static_cast<std::int32_t>(*id));
     if (view.image.broker(broker) || view.image.controllers->contains(broker)) return {};
-    return refuse(ErrorCode::kBrokerIdNotRegistered,
+    return reject(ErrorCode::kBrokerIdNotRegistered,
                   fmt::format("No broker with id {} found.", name));
 }
 
@@ -53,24 +53,24 @@ bool is_match(std::string_view text) {
 }
 
 Decision<void> check_client_metrics(const std::string& name, const Settings& settings) {
-    constexpr std::int64_t kIntervalLeast = 100;
-    constexpr std::int64_t kIntervalMost = 3'600'000;
+    constexpr std::int64_t kMinInterval = 100;
+    constexpr std::int64_t kMaxInterval = 3'600'000;
     if (name.empty()) return invalid_request("Subscription name can't be empty");
     const auto canonical = config::canonical_settings(Scope::kClientMetrics, settings);
     if (!canonical) return invalid_request(canonical.error().message);
     if (const auto interval = canonical->find("interval.ms"); interval != canonical->end()) {
         const std::int64_t number = config::read_number(interval->second).value_or(0);
-        if (number < kIntervalLeast || number > kIntervalMost) {
+        if (number < kMinInterval || number > kMaxInterval) {
             return invalid_request(
                 fmt::format("Invalid value {} for interval.ms, interval must be between {} and {}",
-                            number, kIntervalLeast, kIntervalMost));
+                            number, kMinInterval, kMaxInterval));
         }
     }
     const auto match = canonical->find("match");
     if (match == canonical->end()) return {};
     for (const std::string_view each : config::Words(match->second, ',')) {
         if (is_match(each)) continue;
-        return refuse(ErrorCode::kInvalidConfig,
+        return reject(ErrorCode::kInvalidConfig,
                       fmt::format("Illegal client matching pattern: {}", each));
     }
     return {};
@@ -90,14 +90,14 @@ Decision<void> check_group(const ClusterView& view, const std::string& name,
                            const Settings& settings) {
     if (name.empty()) return invalid_request("Group name can't be empty");
     const auto canonical = config::canonical_settings(Scope::kGroup, settings);
-    if (!canonical) return refuse(ErrorCode::kInvalidConfig, canonical.error().message);
+    if (!canonical) return reject(ErrorCode::kInvalidConfig, canonical.error().message);
     const config::BrokerSettings broker = metadata::broker_settings(view.image, view.config);
     for (const auto& [key, text] : *canonical) {
         const auto value = config::read_number(text);
         const auto least = limit_of(key, "min", broker);
         const auto most = limit_of(key, "max", broker);
         if (!value || ((!least || *value >= *least) && (!most || *value <= *most))) continue;
-        return refuse(
+        return reject(
             ErrorCode::kInvalidConfig,
             fmt::format("{} is {}: it must be within the limits of the broker", key, text));
     }
@@ -161,16 +161,16 @@ Decision<void> check_min_insync_replicas(const ClusterView& view,
                                          const std::vector<wire::ConfigRecord>& records) {
     if (!view.elr_enabled()) return {};
     for (const wire::ConfigRecord& record : records) {
-        const bool is_of_brokers =
+        const bool concerns_brokers =
             ConfigResourceType(record.resource_type) == ConfigResourceType::kBroker;
-        if (record.name != kMinInsyncReplicas || !is_of_brokers) continue;
+        if (record.name != kMinInsyncReplicas || !concerns_brokers) continue;
         if (!record.resource_name.empty()) {
-            return refuse(
+            return reject(
                 ErrorCode::kInvalidConfig,
                 "Broker-level min.insync.replicas cannot be altered while ELR is enabled.");
         }
         if (record.resource_name.empty() && !record.value) {
-            return refuse(
+            return reject(
                 ErrorCode::kInvalidConfig,
                 "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.");
         }
@@ -215,19 +215,19 @@ ControllerResult<typename Request::Response> alter_all(const ClusterView& view,
     ControllerResult<typename Request::Response> result;
     std::set<ConfigResource> seen;
     for (const auto& resource : request.resources) {
-        auto& answer = result.response.responses.emplace_back();
-        answer.resource_type = resource.resource_type;
-        answer.resource_name = resource.resource_name;
-        answer.error_message.reset();
+        auto& response = result.response.responses.emplace_back();
+        response.resource_type = resource.resource_type;
+        response.resource_name = resource.resource_name;
+        response.error_message.reset();
         const ConfigResource name{ConfigResourceType(resource.resource_type),
                                   resource.resource_name};
         const Decision<std::vector<wire::ConfigRecord>> records =
             seen.insert(name).second
                 ? alter_resource(view, name, resource)
-                : refuse(ErrorCode::kInvalidRequest, "Each resource must appear at most once.");
+                : reject(ErrorCode::kInvalidRequest, "Each resource must appear at most once.");
         if (!records) {
-            answer.error_code = records.error().code;
-            answer.error_message = records.error().message;
+            response.error_code = records.error().code;
+            response.error_message = records.error().message;
             continue;
         }
         std::ranges::copy(*records, std::back_inserter(result.records));

@@ -31,8 +31,8 @@ enum class UpgradeType : std::int8_t {
 constexpr std::array<std::int16_t, 11> kMetadataChanges = {7,  8,  11, 13, 14, 15,
                                                            17, 23, 30, 32, 33};
 
-Decision<void> refuse_update(const Update& update, std::string_view why) {
-    return refuse(ErrorCode::kInvalidUpdateVersion,
+Decision<void> reject_update(const Update& update, std::string_view why) {
+    return reject(ErrorCode::kInvalidUpdateVersion,
                   fmt::format("Invalid update version {} for feature {}. {}",
                               update.max_version_level, update.feature, why));
 }
@@ -40,27 +40,27 @@ Decision<void> refuse_update(const Update& update, std::string_view why) {
 Decision<void> check_direction(const Update& update, std::int16_t now) {
     const auto type = UpgradeType(update.upgrade_type);
     if (update.max_version_level < now && type == UpgradeType::kUpgrade) {
-        return refuse_update(update,
+        return reject_update(update,
                              "Can't downgrade the version of this feature without setting the "
                              "upgrade type to either safe or unsafe downgrade.");
     }
     if (update.max_version_level > now && type != UpgradeType::kUpgrade) {
-        return refuse_update(update, "Can't downgrade to a newer version.");
+        return reject_update(update, "Can't downgrade to a newer version.");
     }
     return {};
 }
 
 Decision<void> check_update(const MetadataImage& image, const Update& update, bool validate_only) {
     if (update.upgrade_type <= 0 || update.upgrade_type > 3) {
-        return refuse_update(update, "The controller does not support the given upgrade type.");
+        return reject_update(update, "The controller does not support the given upgrade type.");
     }
     const metadata::Feature* feature = metadata::find_feature(update.feature);
     const std::int16_t level = update.max_version_level;
     if (!feature || level < feature->min_supported || level > feature->max_supported) {
-        return refuse_update(update, "Not all nodes of the cluster support it.");
+        return reject_update(update, "Not all nodes of the cluster support it.");
     }
     if (update.feature == kKraftVersion && level > 0 && !validate_only) {
-        return refuse_update(update, "The voters of this cluster are static.");
+        return reject_update(update, "The voters of this cluster are static.");
     }
     const std::int16_t now = image.feature_level(update.feature);
     if (auto checked = check_direction(update, now); !checked) return checked;
@@ -69,7 +69,7 @@ Decision<void> check_update(const MetadataImage& image, const Update& update, bo
                                     return level < change && change <= now;
                                 });
     if (loses_metadata) {
-        return refuse_update(update,
+        return reject_update(update,
                              "Refusing to perform the requested downgrade because it might delete "
                              "metadata information.");
     }
@@ -99,9 +99,9 @@ Decision<ControllerResult<wire::UpdateFeaturesResponse>> update_features(
     result.response.error_message.reset();
     for (const Update& update : request.feature_updates) {
         TRY(check_update(view.image, update, request.validate_only));
-        auto& answer = result.response.results.emplace_back();
-        answer.feature = update.feature;
-        answer.error_message.reset();
+        auto& response = result.response.results.emplace_back();
+        response.feature = update.feature;
+        response.error_message.reset();
         if (request.validate_only || update.feature == kKraftVersion) continue;
         if (update.feature == metadata::kEligibleLeaderReplicasVersion &&
             update.max_version_level > 0) {

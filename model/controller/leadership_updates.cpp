@@ -141,17 +141,17 @@ Decision<wire::PartitionChangeRecord> elect_leader(const ClusterView& view,
     const bool preferred = type == ElectionType::kPreferred;
     if (preferred ? has_preferred_leader(partition.registration)
                   : partition.registration.leader.has_value()) {
-        return refuse(ErrorCode::kElectionNotNeeded, "Leader election not needed.");
+        return reject(ErrorCode::kElectionNotNeeded, "Leader election not needed.");
     }
     auto record =
         builder_for_election(view, partition, preferred ? Election::kPreferred : Election::kUnclean)
             .build();
     if (record) return std::move(*record);
     if (preferred) {
-        return refuse(ErrorCode::kPreferredLeaderNotAvailable,
+        return reject(ErrorCode::kPreferredLeaderNotAvailable,
                       "The preferred leader was not available.");
     }
-    return refuse(ErrorCode::kEligibleLeadersNotAvailable, "No eligible leaders were found.");
+    return reject(ErrorCode::kEligibleLeadersNotAvailable, "No eligible leaders were found.");
 }
 
 std::vector<MetadataRecord> balance_leaders(const ClusterView& view) {

@@ -18,7 +18,7 @@ Decision<PartitionRef> find_partition(const MetadataImage& image, const std::str
     const TopicImage* topic = image.topics.find(std::string_view(name));
     const PartitionRegistration* partition = topic ? topic->partition(index) : nullptr;
     if (partition) return PartitionRef{*topic, index, *partition};
-    return refuse(ErrorCode::kUnknownTopicOrPartition,
+    return reject(ErrorCode::kUnknownTopicOrPartition,
                   fmt::format("No such partition as {}-{}", name, index));
 }
 
@@ -47,19 +47,19 @@ PartitionResult elect_one(const ClusterView& view, const std::string& topic, std
 Decision<ControllerResult<wire::ElectLeadersResponse>> elect_leaders(
     const ClusterView& view, const wire::ElectLeadersRequest& request) {
     if (request.election_type != 0 && request.election_type != 1) {
-        return refuse(ErrorCode::kInvalidRequest,
+        return reject(ErrorCode::kInvalidRequest,
                       fmt::format("Unknown election type {}", request.election_type));
     }
     const auto type = ElectionType(request.election_type);
     ControllerResult<wire::ElectLeadersResponse> result;
     if (type == ElectionType::kUnclean) result.reason = "elect_leaders_unclean";
-    auto& answers = result.response.replica_election_results;
+    auto& responses = result.response.replica_election_results;
     if (request.topic_partitions) {
         for (const auto& topic : *request.topic_partitions) {
-            auto& answer = answers.emplace_back();
-            answer.topic = topic.topic;
+            auto& response = responses.emplace_back();
+            response.topic = topic.topic;
             for (std::int32_t index : topic.partitions) {
-                answer.partition_result.push_back(
+                response.partition_result.push_back(
                     elect_one(view, topic.topic, index, type, result.records));
             }
         }
@@ -68,13 +68,13 @@ Decision<ControllerResult<wire::ElectLeadersResponse>> elect_leaders(
     for (const auto& [name, id] : view.image.topics.ids_by_name()) {
         const auto partitions =
             static_cast<std::int32_t>(view.image.topics.find(id)->partitions.size());
-        wire::ElectLeadersResponse::ReplicaElectionResult answer{.topic = name};
+        wire::ElectLeadersResponse::ReplicaElectionResult response{.topic = name};
         for (std::int32_t index = 0; index < partitions; ++index) {
             auto one = elect_one(view, name, index, type, result.records);
             if (one.error_code == ErrorCode::kElectionNotNeeded) continue;
-            answer.partition_result.push_back(std::move(one));
+            response.partition_result.push_back(std::move(one));
         }
-        answers.push_back(std::move(answer));
+        responses.push_back(std::move(response));
     }
     return result;
 }
@@ -93,7 +93,7 @@ PartitionChangeBuilder builder_for(const ClusterView& view, const PartitionRef& 
 Decision<OptionalChange> cancel(const ClusterView& view, const PartitionRef& partition) {
     const PartitionRegistration& now = partition.registration;
     if (!now.is_reassigning()) {
-        return refuse(ErrorCode::kNoReassignmentInProgress, "No partition reassignment found.");
+        return reject(ErrorCode::kNoReassignmentInProgress, "No partition reassignment found.");
     }
     PartitionChangeBuilder builder = builder_for(view, partition);
     builder.replicas = metadata::without(now.replicas, now.adding);
@@ -102,12 +102,12 @@ Decision<OptionalChange> cancel(const ClusterView& view, const PartitionRef& par
     builder.removing.clear();
     if (!builder.isr.empty()) return builder.build();
     if (builder.replicas.empty()) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
+        return reject(ErrorCode::kInvalidReplicaAssignment,
                       "Invalid replica assignment: addingReplicas contains all replicas.");
     }
     // Only replicas that the reassignment added are in sync: the original ones may lack records.
     if (builder.election != Election::kUnclean) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
+        return reject(ErrorCode::kInvalidReplicaAssignment,
                       "Unable to revert partition assignment because it would require an unclean "
                       "leader election.");
     }
@@ -121,7 +121,7 @@ Decision<OptionalChange> reassign(const ClusterView& view, const PartitionRef& p
     const PartitionRegistration& now = partition.registration;
     const std::size_t factor = metadata::without(now.replicas, now.removing).size();
     if (!allow_factor_change && target.size() != factor) {
-        return refuse(
+        return reject(
             ErrorCode::kInvalidReplicationFactor,
             fmt::format("The replication factor is changed from {} to {}", factor, target.size()));
     }
@@ -135,7 +135,7 @@ Decision<OptionalChange> reassign(const ClusterView& view, const PartitionRef& p
     // Source: ReplicationControlManager.LeaderAcceptor; PartitionRegistration.directory.
     for (const BrokerId broker : adding) {
         if (now.isr.empty() && metadata::contains(now.elr, broker) && view.image.is_active(broker))
-            return refuse(ErrorCode::kUnknownServerError, "The replica is not assigned.");
+            return reject(ErrorCode::kUnknownServerError, "The replica is not assigned.");
     }
     PartitionChangeBuilder builder = builder_for(view, partition);
     builder.election = Election::kOnline;
@@ -154,12 +154,12 @@ ControllerResult<wire::AlterPartitionReassignmentsResponse> alter_partition_reas
     result.response.allow_replication_factor_change = request.allow_replication_factor_change;
     result.response.error_message.reset();
     for (const auto& topic : request.topics) {
-        auto& answers = result.response.responses.emplace_back();
-        answers.name = topic.name;
+        auto& responses = result.response.responses.emplace_back();
+        responses.name = topic.name;
         for (const auto& wanted : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition_index = wanted.partition_index;
-            answer.error_message.reset();
+            auto& response = responses.partitions.emplace_back();
+            response.partition_index = wanted.partition_index;
+            response.error_message.reset();
             const auto partition = find_partition(view.image, topic.name, wanted.partition_index);
             Decision<OptionalChange> change =
                 !partition ? sim::Failure(partition.error())
@@ -168,8 +168,8 @@ ControllerResult<wire::AlterPartitionReassignmentsResponse> alter_partition_reas
                     : reassign(view, *partition, metadata::to_broker_ids(*wanted.replicas),
                                request.allow_replication_factor_change);
             if (!change) {
-                answer.error_code = change.error().code;
-                answer.error_message = change.error().message;
+                response.error_code = change.error().code;
+                response.error_message = change.error().message;
             } else if (*change) {
                 result.records.push_back(**change);
             }

@@ -15,7 +15,7 @@ Decision<ControllerResult<wire::AllocateProducerIdsResponse>> allocate_producer_
     TRY(check_broker_epoch(view.image, request.broker_id, request.broker_epoch));
     const std::int64_t first = view.image.next_producer_id;
     if (first > std::numeric_limits<std::int64_t>::max() - kBlockSize) {
-        return refuse(ErrorCode::kUnknownServerError, "All producer ids are used up");
+        return reject(ErrorCode::kUnknownServerError, "All producer ids are used up");
     }
     wire::ProducerIdsRecord record;
     record.broker_id = request.broker_id;

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "model/controller/cluster_control.h"
-#include "model/controller/decision_facts.h"
+#include "model/controller/decision_events.h"
 #include "model/controller/leadership_updates.h"
 #include "model/delay.h"
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/planted_bug_list.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
@@ -199,11 +199,11 @@ void QuorumController::deactivate() {
 
 namespace {
 
-ErrorCode to_error_code(kraft::AppendError error) {
+ErrorCode to_error_code(kraft::RaftAppendError error) {
     switch (error) {
-        case kraft::AppendError::kNotLeader: return ErrorCode::kNotController;
-        case kraft::AppendError::kTooMuchQueued: return ErrorCode::kRequestTimedOut;
-        case kraft::AppendError::kTooLarge: break;
+        case kraft::RaftAppendError::kNotLeader: return ErrorCode::kNotController;
+        case kraft::RaftAppendError::kTooMuchQueued: return ErrorCode::kRequestTimedOut;
+        case kraft::RaftAppendError::kTooLarge: break;
     }
     return ErrorCode::kUnknownServerError;
 }

@@ -168,9 +168,9 @@ private:
     Decision<Response> write(sim::Fiber& fiber, Operation operation, sim::Deadline deadline,
                              Decide decide);
     template <class Request, class Decide>
-    typename Request::Response answer(sim::Fiber& fiber, std::string_view name,
-                                      const Request& request, sim::Deadline deadline,
-                                      Decide decide);
+    typename Request::Response respond(sim::Fiber& fiber, std::string_view name,
+                                       const Request& request, sim::Deadline deadline,
+                                       Decide decide);
     /// Applies the records to the latest image and appends them to the log. Returns the offset up
     /// to which the log must be committed for that.
     /// Fails: kNotController; kRequestTimedOut if the log is too slow; kUnknownServerError if the

@@ -21,7 +21,7 @@ public:
     virtual ~RaftClient() = default;
     /// See kraft::RaftNode::append(). While a controller leads, each append begins where the last
     /// one ended, the first one after the leader-change record.
-    virtual sim::Result<kraft::AppendedAt, kraft::AppendError> append(
+    virtual sim::Result<kraft::AppendedAt, kraft::RaftAppendError> append(
         LeaderEpoch epoch, std::vector<wire::Bytes> records, kraft::Atomicity atomicity) = 0;
     virtual void resign(LeaderEpoch epoch) = 0;
     /// See kraft::RaftNode::create_snapshot().
@@ -35,9 +35,8 @@ class LocalRaftClient final : public RaftClient {
 public:
     explicit LocalRaftClient(kraft::RaftNode& node) : node_(node) {}
 
-    sim::Result<kraft::AppendedAt, kraft::AppendError> append(LeaderEpoch epoch,
-                                                              std::vector<wire::Bytes> records,
-                                                              kraft::Atomicity atomicity) override {
+    sim::Result<kraft::AppendedAt, kraft::RaftAppendError> append(
+        LeaderEpoch epoch, std::vector<wire::Bytes> records, kraft::Atomicity atomicity) override {
         return node_.append(epoch, std::move(records), atomicity);
     }
     void resign(LeaderEpoch epoch) override { node_.resign(epoch); }

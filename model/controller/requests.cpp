@@ -8,8 +8,8 @@
 #include "model/controller/quorum_controller.h"
 #include "model/controller/topic_control.h"
 #include "model/delay.h"
-#include "model/facts/controller.h"
-#include "model/metadata/refused_responses.h"
+#include "model/events/controller.h"
+#include "model/metadata/rejected_responses.h"
 
 namespace assize::model::controller {
 
@@ -19,11 +19,11 @@ Decision<Response> QuorumController::write(sim::Fiber& fiber, Operation operatio
     pass_event_queue(fiber);
     if (!is_active()) {
         emit_outcome(operation, 0, Offset(0), ErrorCode::kNotController);
-        return refuse(ErrorCode::kNotController, "This is not the correct controller.");
+        return reject(ErrorCode::kNotController, "This is not the correct controller.");
     }
     if (deadline.instant() <= fiber.now()) {
         emit_outcome(operation, 0, Offset(0), ErrorCode::kRequestTimedOut);
-        return refuse(ErrorCode::kRequestTimedOut, "The time of the request was over.");
+        return reject(ErrorCode::kRequestTimedOut, "The time of the request was over.");
     }
     Decision<ControllerResult<Response>> decided = decide(view());
     if (!decided) {
@@ -36,7 +36,7 @@ Decision<Response> QuorumController::write(sim::Fiber& fiber, Operation operatio
     const ErrorCode error = end ? wait_until_committed(fiber, *end, deadline) : end.error();
     emit_outcome(operation, decided->records.size(), end.value_or(Offset(0)), error);
     if (error != ErrorCode::kNone) {
-        return refuse(error, error == ErrorCode::kNotController
+        return reject(error, error == ErrorCode::kNotController
                                  ? "This is not the correct controller."
                                  : "The records were not committed in time.");
     }
@@ -44,18 +44,18 @@ Decision<Response> QuorumController::write(sim::Fiber& fiber, Operation operatio
 }
 
 template <class Request, class Decide>
-typename Request::Response QuorumController::answer(sim::Fiber& fiber, std::string_view name,
-                                                    const Request& request, sim::Deadline deadline,
-                                                    Decide decide) {
+typename Request::Response QuorumController::respond(sim::Fiber& fiber, std::string_view name,
+                                                     const Request& request, sim::Deadline deadline,
+                                                     Decide decide) {
     using Response = typename Request::Response;
     auto response = write<Response>(fiber, Operation{.name = name, .reason = {}}, deadline, decide);
-    if (!response) return metadata::refused(request, response.error());
+    if (!response) return metadata::rejected(request, response.error());
     return std::move(*response);
 }
 
 wire::BrokerRegistrationResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::BrokerRegistrationRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "register_broker", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "register_broker", request, deadline, [&](const ClusterView& view) {
         auto decided =
             register_broker(view, heartbeats_, now(), options_.cluster_id, next_offset(), request);
         const BrokerRegistration* known = view.image.broker(BrokerId(request.broker_id));
@@ -100,7 +100,7 @@ wire::BrokerHeartbeatResponse QuorumController::handle(sim::Fiber& fiber,
             }
             return decided;
         });
-    if (!response) return metadata::refused(request, response.error());
+    if (!response) return metadata::rejected(request, response.error());
     if (response->should_shut_down) emit_shutdown_granted(request, leads);
     return std::move(*response);
 }
@@ -120,7 +120,7 @@ void QuorumController::emit_shutdown_granted(const wire::BrokerHeartbeatRequest&
 
 wire::UnregisterBrokerResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::UnregisterBrokerRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "unregister_broker", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "unregister_broker", request, deadline, [&](const ClusterView& view) {
         auto decided = unregister_broker(view, request);
         if (decided) heartbeats_.forget(BrokerId(request.broker_id));
         return decided;
@@ -129,13 +129,13 @@ wire::UnregisterBrokerResponse QuorumController::handle(
 
 wire::ControllerRegistrationResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::ControllerRegistrationRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "register_controller", request, deadline,
-                  [&](const ClusterView& view) { return register_controller(view, request); });
+    return respond(fiber, "register_controller", request, deadline,
+                   [&](const ClusterView& view) { return register_controller(view, request); });
 }
 
 wire::AssignReplicasToDirsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AssignReplicasToDirsRequest& request, sim::Deadline deadline) {
-    return answer(
+    return respond(
         fiber, "assign_replicas_to_dirs", request, deadline,
         [&](const ClusterView& view) { return assign_replicas_to_directories(view, request); });
 }
@@ -143,7 +143,7 @@ wire::AssignReplicasToDirsResponse QuorumController::handle(
 wire::AlterPartitionResponse QuorumController::handle(sim::Fiber& fiber,
                                                       const wire::AlterPartitionRequest& request,
                                                       sim::Deadline deadline) {
-    return answer(fiber, "alter_partition", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "alter_partition", request, deadline, [&](const ClusterView& view) {
         auto decided = alter_partition(view, request);
         if (decided) decided->atomic = false;
         return decided;
@@ -152,15 +152,15 @@ wire::AlterPartitionResponse QuorumController::handle(sim::Fiber& fiber,
 
 wire::AllocateProducerIdsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AllocateProducerIdsRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "allocate_producer_ids", request, deadline,
-                  [&](const ClusterView& view) { return allocate_producer_ids(view, request); });
+    return respond(fiber, "allocate_producer_ids", request, deadline,
+                   [&](const ClusterView& view) { return allocate_producer_ids(view, request); });
 }
 
 wire::CreateTopicsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::CreateTopicsRequest& request,
                                                     sim::Deadline deadline,
                                                     const MutationQuota& quota) {
-    return answer(fiber, "create_topics", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "create_topics", request, deadline, [&](const ClusterView& view) {
         return create_topics(view, request, random_, quota);
     });
 }
@@ -169,14 +169,14 @@ wire::DeleteTopicsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::DeleteTopicsRequest& request,
                                                     sim::Deadline deadline,
                                                     const MutationQuota& quota) {
-    return answer(fiber, "delete_topics", request, deadline,
-                  [&](const ClusterView& view) { return delete_topics(view, request, quota); });
+    return respond(fiber, "delete_topics", request, deadline,
+                   [&](const ClusterView& view) { return delete_topics(view, request, quota); });
 }
 
 wire::CreatePartitionsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::CreatePartitionsRequest& request, sim::Deadline deadline,
     const MutationQuota& quota) {
-    return answer(fiber, "create_partitions", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "create_partitions", request, deadline, [&](const ClusterView& view) {
         return create_partitions(view, request, random_, quota);
     });
 }
@@ -184,14 +184,14 @@ wire::CreatePartitionsResponse QuorumController::handle(
 wire::AlterConfigsResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::AlterConfigsRequest& request,
                                                     sim::Deadline deadline) {
-    return answer(fiber, "alter_configs", request, deadline,
-                  [&](const ClusterView& view) { return alter_configs(view, request); });
+    return respond(fiber, "alter_configs", request, deadline,
+                   [&](const ClusterView& view) { return alter_configs(view, request); });
 }
 
 wire::IncrementalAlterConfigsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::IncrementalAlterConfigsRequest& request,
     sim::Deadline deadline) {
-    return answer(
+    return respond(
         fiber, "incremental_alter_configs", request, deadline,
         [&](const ClusterView& view) { return incremental_alter_configs(view, request); });
 }
@@ -199,14 +199,14 @@ wire::IncrementalAlterConfigsResponse QuorumController::handle(
 wire::UpdateFeaturesResponse QuorumController::handle(sim::Fiber& fiber,
                                                       const wire::UpdateFeaturesRequest& request,
                                                       sim::Deadline deadline) {
-    return answer(fiber, "update_features", request, deadline,
-                  [&](const ClusterView& view) { return update_features(view, request); });
+    return respond(fiber, "update_features", request, deadline,
+                   [&](const ClusterView& view) { return update_features(view, request); });
 }
 
 wire::ElectLeadersResponse QuorumController::handle(sim::Fiber& fiber,
                                                     const wire::ElectLeadersRequest& request,
                                                     sim::Deadline deadline) {
-    return answer(fiber, "elect_leaders", request, deadline, [&](const ClusterView& view) {
+    return respond(fiber, "elect_leaders", request, deadline, [&](const ClusterView& view) {
         auto decided = elect_leaders(view, request);
         if (decided) decided->atomic = false;
         return decided;
@@ -216,7 +216,7 @@ wire::ElectLeadersResponse QuorumController::handle(sim::Fiber& fiber,
 wire::AlterPartitionReassignmentsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterPartitionReassignmentsRequest& request,
     sim::Deadline deadline) {
-    return answer(
+    return respond(
         fiber, "alter_partition_reassignments", request, deadline,
         [&](const ClusterView& view) { return alter_partition_reassignments(view, request); });
 }
@@ -224,37 +224,37 @@ wire::AlterPartitionReassignmentsResponse QuorumController::handle(
 wire::ListPartitionReassignmentsResponse QuorumController::handle(
     sim::Fiber&, const wire::ListPartitionReassignmentsRequest& request, sim::Deadline) {
     if (!is_active()) {
-        return metadata::refused(
-            request, Refusal{ErrorCode::kNotController, "This is not the correct controller."});
+        return metadata::rejected(
+            request, Rejection{ErrorCode::kNotController, "This is not the correct controller."});
     }
     return list_partition_reassignments(committed_image(), request);
 }
 
 wire::AlterClientQuotasResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterClientQuotasRequest& request, sim::Deadline deadline) {
-    return answer(fiber, "alter_client_quotas", request, deadline,
-                  [&](const ClusterView& view) { return alter_client_quotas(view, request); });
+    return respond(fiber, "alter_client_quotas", request, deadline,
+                   [&](const ClusterView& view) { return alter_client_quotas(view, request); });
 }
 
 wire::AlterUserScramCredentialsResponse QuorumController::handle(
     sim::Fiber& fiber, const wire::AlterUserScramCredentialsRequest& request,
     sim::Deadline deadline) {
-    return answer(fiber, "alter_user_scram_credentials", request, deadline,
-                  [&](const ClusterView& view) { return alter_scram_credentials(view, request); });
+    return respond(fiber, "alter_user_scram_credentials", request, deadline,
+                   [&](const ClusterView& view) { return alter_scram_credentials(view, request); });
 }
 
 wire::CreateAclsResponse QuorumController::handle(sim::Fiber& fiber,
                                                   const wire::CreateAclsRequest& request,
                                                   sim::Deadline deadline) {
-    return answer(fiber, "create_acls", request, deadline,
-                  [&](const ClusterView& view) { return create_acls(view, request, random_); });
+    return respond(fiber, "create_acls", request, deadline,
+                   [&](const ClusterView& view) { return create_acls(view, request, random_); });
 }
 
 wire::DeleteAclsResponse QuorumController::handle(sim::Fiber& fiber,
                                                   const wire::DeleteAclsRequest& request,
                                                   sim::Deadline deadline) {
-    return answer(fiber, "delete_acls", request, deadline,
-                  [&](const ClusterView& view) { return delete_acls(view, request); });
+    return respond(fiber, "delete_acls", request, deadline,
+                   [&](const ClusterView& view) { return delete_acls(view, request); });
 }
 
 }  // namespace assize::model::controller

@@ -22,7 +22,7 @@ static_assert(kRecordsMax <= metadata::kNewPartitionsMax);
 
 Decision<void> check_is_new(const MetadataImage& image, std::string_view name) {
     if (image.topics.find(name)) {
-        return refuse(ErrorCode::kTopicAlreadyExists,
+        return reject(ErrorCode::kTopicAlreadyExists,
                       fmt::format("Topic '{}' already exists.", name));
     }
     const auto& known = image.topics.ids_by_name();
@@ -30,7 +30,7 @@ Decision<void> check_is_new(const MetadataImage& image, std::string_view name) {
         return metadata::names_collide(topic.first, name);
     });
     if (old == known.end()) return {};
-    return refuse(ErrorCode::kInvalidTopicException,
+    return reject(ErrorCode::kInvalidTopicException,
                   fmt::format("Topic '{}' collides with existing topic: {}", name, old->first));
 }
 
@@ -44,7 +44,7 @@ Decision<PartitionRegistration> new_partition(const MetadataImage& image,
         if (image.is_active(broker)) partition.isr.push_back(broker);
     }
     if (partition.isr.empty()) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
+        return reject(ErrorCode::kInvalidReplicaAssignment,
                       "All brokers specified in the manual partition assignment are fenced or in "
                       "controlled shutdown.");
     }
@@ -52,8 +52,8 @@ Decision<PartitionRegistration> new_partition(const MetadataImage& image,
     return partition;
 }
 
-const Refusal kQuotaExceeded{ErrorCode::kThrottlingQuotaExceeded,
-                             "The throttling quota has been exceeded."};
+const Rejection kQuotaExceeded{ErrorCode::kThrottlingQuotaExceeded,
+                               "The throttling quota has been exceeded."};
 
 using CreatedTopic = wire::CreateTopicsResponse::Topic;
 
@@ -70,7 +70,7 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
                                     sim::Random& random, const MutationQuota& quota,
                                     std::vector<MetadataRecord>& records) {
     if (topic.name == kraft::kMetadataTopic) {
-        return refuse(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
+        return reject(ErrorCode::kInvalidRequest, "The metadata log cannot be created as a topic.");
     }
     TRY(metadata::check_topic_name(topic.name));
     TRY(check_is_new(view.image, topic.name));
@@ -92,24 +92,24 @@ Decision<CreatedTopic> create_topic(const ClusterView& view,
         const auto partition = TRY(new_partition(view.image, placement[index]));
         own.push_back(to_record(record.topic_id, static_cast<std::int32_t>(index), partition));
     }
-    CreatedTopic answer;
-    answer.name = topic.name;
-    answer.topic_id = record.topic_id;
-    answer.error_message.reset();
-    answer.num_partitions = static_cast<std::int32_t>(placement.size());
-    answer.replication_factor = static_cast<std::int16_t>(placement.front().size());
-    answer.configs = describe_new_topic(view.image, view.config, settings);
+    CreatedTopic response;
+    response.name = topic.name;
+    response.topic_id = record.topic_id;
+    response.error_message.reset();
+    response.num_partitions = static_cast<std::int32_t>(placement.size());
+    response.replication_factor = static_cast<std::int16_t>(placement.front().size());
+    response.configs = describe_new_topic(view.image, view.config, settings);
     std::move(own.begin(), own.end(), std::back_inserter(records));
-    return answer;
+    return response;
 }
 
-const Refusal kRepeatedName{ErrorCode::kInvalidRequest, "Duplicate topic name."};
+const Rejection kRepeatedName{ErrorCode::kInvalidRequest, "Duplicate topic name."};
 
 template <class TopicResponse>
-void set_refusal(TopicResponse& answer, const std::string& name, const Refusal& refusal) {
-    answer.name = name;
-    answer.error_code = refusal.code;
-    answer.error_message = refusal.message;
+void set_rejection(TopicResponse& response, const std::string& name, const Rejection& rejection) {
+    response.name = name;
+    response.error_code = rejection.code;
+    response.error_message = rejection.message;
 }
 
 /// Refuses a request with too many records, and drops the records if it only validates.
@@ -117,7 +117,7 @@ template <class Response>
 Decision<ControllerResult<Response>> complete(ControllerResult<Response> result,
                                               bool validate_only) {
     if (result.records.size() > kRecordsMax) {
-        return refuse(ErrorCode::kPolicyViolation,
+        return reject(ErrorCode::kPolicyViolation,
                       "Unable to perform excessively large batch operation.");
     }
     if (validate_only) result.records.clear();
@@ -130,20 +130,20 @@ Decision<ControllerResult<wire::CreateTopicsResponse>> create_topics(
     const ClusterView& view, const wire::CreateTopicsRequest& request, sim::Random& random,
     const MutationQuota& quota) {
     ControllerResult<wire::CreateTopicsResponse> result;
-    auto& answers = result.response.topics;
+    auto& responses = result.response.topics;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
         auto created = create_topic(view, topic, random, quota, result.records);
         if (created) {
-            answers.push_back(std::move(*created));
+            responses.push_back(std::move(*created));
         } else {
-            set_refusal(answers.emplace_back(), topic.name, created.error());
+            set_rejection(responses.emplace_back(), topic.name, created.error());
         }
     }
     for (const std::string& name : repeated) {
-        set_refusal(answers.emplace_back(), name, kRepeatedName);
+        set_rejection(responses.emplace_back(), name, kRepeatedName);
     }
     return complete(std::move(result), request.validate_only);
 }
@@ -156,8 +156,8 @@ struct NamedTopics {
     std::map<Uuid, int> ids = {};
 };
 
-void add_answer(ControllerResult<wire::DeleteTopicsResponse>& result,
-                std::optional<std::string> name, const Uuid& id, const Refusal& outcome) {
+void add_response(ControllerResult<wire::DeleteTopicsResponse>& result,
+                  std::optional<std::string> name, const Uuid& id, const Rejection& outcome) {
     auto& each = result.response.responses.emplace_back();
     each.name = std::move(name);
     each.topic_id = id;
@@ -174,9 +174,9 @@ NamedTopics count_topics(const wire::DeleteTopicsRequest& request,
     for (const auto& topic : request.topics) {
         const bool has_id = !topic.topic_id.is_zero();
         if (topic.name.has_value() == has_id) {
-            add_answer(result, topic.name, topic.topic_id,
-                       {ErrorCode::kInvalidRequest,
-                        "You must specify either a topic name or a topic ID, and not both."});
+            add_response(result, topic.name, topic.topic_id,
+                         {ErrorCode::kInvalidRequest,
+                          "You must specify either a topic name or a topic ID, and not both."});
         } else if (has_id) {
             topics.ids[topic.topic_id] += 1;
         } else {
@@ -191,18 +191,18 @@ NamedTopics count_topics(const wire::DeleteTopicsRequest& request,
 Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
     const ClusterView& view, const wire::DeleteTopicsRequest& request, const MutationQuota& quota) {
     if (!view.config.delete_topic_enable) {
-        return refuse(ErrorCode::kTopicDeletionDisabled, "Topic deletion is disabled.");
+        return reject(ErrorCode::kTopicDeletionDisabled, "Topic deletion is disabled.");
     }
     ControllerResult<wire::DeleteTopicsResponse> result;
     const NamedTopics asked = count_topics(request, result);
     std::set<Uuid> to_delete;
     for (const auto& [id, count] : asked.ids) {
         if (count > 1) {
-            add_answer(result, std::nullopt, id,
-                       {ErrorCode::kInvalidRequest, "Duplicate topic id."});
+            add_response(result, std::nullopt, id,
+                         {ErrorCode::kInvalidRequest, "Duplicate topic id."});
         } else if (!view.image.topics.find(id)) {
-            add_answer(result, std::nullopt, id,
-                       {ErrorCode::kUnknownTopicId, "This server does not host this topic ID."});
+            add_response(result, std::nullopt, id,
+                         {ErrorCode::kUnknownTopicId, "This server does not host this topic ID."});
         } else {
             to_delete.insert(id);
         }
@@ -210,24 +210,25 @@ Decision<ControllerResult<wire::DeleteTopicsResponse>> delete_topics(
     for (const auto& [name, count] : asked.names) {
         const TopicImage* topic = view.image.topics.find(std::string_view(name));
         if (count > 1) {
-            add_answer(result, name, Uuid(), kRepeatedName);
+            add_response(result, name, Uuid(), kRepeatedName);
         } else if (!topic) {
-            add_answer(result, name, Uuid(),
-                       {ErrorCode::kUnknownTopicOrPartition,
-                        "This server does not host this topic-partition."});
+            add_response(result, name, Uuid(),
+                         {ErrorCode::kUnknownTopicOrPartition,
+                          "This server does not host this topic-partition."});
         } else if (asked.ids.contains(topic->id)) {
             to_delete.erase(topic->id);
-            add_answer(result, name, topic->id,
-                       {ErrorCode::kInvalidRequest, "The topic is named by its ID, too."});
+            add_response(result, name, topic->id,
+                         {ErrorCode::kInvalidRequest, "The topic is named by its ID, too."});
         } else {
             to_delete.insert(topic->id);
         }
     }
     for (const Uuid& id : to_delete) {
         const TopicImage& topic = *view.image.topics.find(id);
-        const bool is_refused = quota && !quota(std::ssize(topic.partitions));
-        add_answer(result, topic.name, id, is_refused ? kQuotaExceeded : Refusal{ErrorCode::kNone});
-        if (is_refused) continue;
+        const bool is_rejected = quota && !quota(std::ssize(topic.partitions));
+        add_response(result, topic.name, id,
+                     is_rejected ? kQuotaExceeded : Rejection{ErrorCode::kNone});
+        if (is_rejected) continue;
         result.records.push_back(wire::RemoveTopicRecord{.topic_id = id});
     }
     return result;
@@ -240,7 +241,7 @@ Decision<std::vector<MetadataRecord>> create_partitions_of(
     sim::Random& random, const MutationQuota& quota) {
     const TopicImage* topic = view.image.topics.find(std::string_view(wanted.name));
     if (!topic) {
-        return refuse(ErrorCode::kUnknownTopicOrPartition,
+        return reject(ErrorCode::kUnknownTopicOrPartition,
                       "This server does not host this topic-partition.");
     }
     const auto placement = TRY(
@@ -264,21 +265,21 @@ Decision<ControllerResult<wire::CreatePartitionsResponse>> create_partitions(
     const ClusterView& view, const wire::CreatePartitionsRequest& request, sim::Random& random,
     const MutationQuota& quota) {
     ControllerResult<wire::CreatePartitionsResponse> result;
-    auto& answers = result.response.results;
+    auto& responses = result.response.results;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
         if (result.records.size() > kRecordsMax) break;
         if (repeated.contains(topic.name)) continue;
         auto records = create_partitions_of(view, topic, random, quota);
         if (records) {
-            answers.emplace_back().name = topic.name;
+            responses.emplace_back().name = topic.name;
             std::move(records->begin(), records->end(), std::back_inserter(result.records));
         } else {
-            set_refusal(answers.emplace_back(), topic.name, records.error());
+            set_rejection(responses.emplace_back(), topic.name, records.error());
         }
     }
     for (const std::string& name : repeated) {
-        set_refusal(answers.emplace_back(), name, kRepeatedName);
+        set_rejection(responses.emplace_back(), name, kRepeatedName);
     }
     return complete(std::move(result), request.validate_only);
 }

@@ -41,11 +41,11 @@ struct WriteTransaction {
 /// Source: Kafka, CoordinatorResult.
 template <class Response = std::monostate>
 struct Outcome {
-    std::vector<Record> records = {};
+    std::vector<CoordinatorRecord> records = {};
     Response response = {};
     Replay replay = Replay::kYes;
     /// Called when the records are appended and applied, with the offset of the first one.
-    std::function<void(const std::vector<Record>&, Offset first, Now)> on_appended = {};
+    std::function<void(const std::vector<CoordinatorRecord>&, Offset first, Now)> on_appended = {};
     /// Called when the records are committed or have failed, before the response is sent. It is an
     /// operation of its own. Empty if not needed.
     std::function<Outcome<>(WriteResult, Now)> then = {};

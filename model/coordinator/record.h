@@ -15,14 +15,14 @@ namespace assize::model::coordinator {
 /// An encoded record of an internal topic. The key begins with its type and the value with its
 /// version, 16 bits each. A record without a value deletes the key.
 /// Source: Kafka, CoordinatorRecord, CoordinatorRecordSerde.
-struct Record {
+struct CoordinatorRecord {
     wire::Bytes key;
     std::optional<wire::Bytes> value;
     /// Producer of the transaction that includes the record, if any: the record takes effect when
     /// the transaction is committed.
     std::optional<ProducerId> producer_id = std::nullopt;
 
-    bool operator==(const Record&) const = default;
+    bool operator==(const CoordinatorRecord&) const = default;
 };
 
 /// Encodes a message after a 16-bit type or version.
@@ -35,13 +35,14 @@ wire::Bytes encode_with_prefix(std::int16_t prefix, const Message& message, std:
 }
 
 template <class Key>
-Record tombstone(const Key& key) {
+CoordinatorRecord tombstone(const Key& key) {
     return {.key = encode_with_prefix(Key::kRecordId, key, Key::kVersionMin), .value = {}};
 }
 
 /// Requires: `version` is one of the value's schema.
 template <class Key, class Value>
-Record make_record(const Key& key, const Value& value, std::int16_t version = Value::kVersionMax) {
+CoordinatorRecord make_record(const Key& key, const Value& value,
+                              std::int16_t version = Value::kVersionMax) {
     static_assert(Key::kRecordId == Value::kRecordId);
     return {.key = encode_with_prefix(Key::kRecordId, key, Key::kVersionMin),
             .value = encode_with_prefix(version, value, version)};

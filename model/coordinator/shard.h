@@ -79,7 +79,7 @@ public:
 
     const TopicPartition& partition() const { return log_.partition(); }
     /// Returns kCoordinatorLoadInProgress, or kNotCoordinator if the shard is closed.
-    wire::ErrorCode refusal() const {
+    wire::ErrorCode rejection() const {
         switch (phase_) {
             case Phase::kLoading: return wire::ErrorCode::kCoordinatorLoadInProgress;
             case Phase::kActive: return wire::ErrorCode::kNone;
@@ -93,7 +93,7 @@ public:
     /// Fails: refusal().
     template <class Look>
     auto read(Look look) const -> Result<std::invoke_result_t<Look, const State&, Offset>> {
-        if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
+        if (const auto error = rejection(); error != wire::ErrorCode::kNone) {
             return sim::Failure(error);
         }
         return look(state_, log_.committed());
@@ -149,7 +149,7 @@ public:
     auto submit(sim::Fiber& fiber, Decide decide) {
         using Response = std::remove_cvref_t<decltype(decide(state_, now(fiber)).response)>;
         const auto turn = take_turn(fiber);
-        if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
+        if (const auto error = rejection(); error != wire::ErrorCode::kNone) {
             return Result<Written<Response>>(sim::Failure(error));
         }
         auto outcome = decide(state_, now(fiber));
@@ -158,7 +158,7 @@ public:
                                   outcome.timeout.value_or(write_timeout_)};
         if (outcome.records.empty()) return Result<Written<Response>>(std::move(written));
 
-        // At once, so that the trace has the facts of each record, even if the append then fails.
+        // At once, so that the trace has the events of each record, even if the append then fails.
         bool is_in_log = false;
         const auto apply = [&](Offset first) {
             is_in_log = true;
@@ -206,7 +206,7 @@ private:
     bool load(sim::Fiber& fiber) {
         const auto loaded = log_.read_all(
             fiber,
-            {.take_record = [this](const Record& record,
+            {.take_record = [this](const CoordinatorRecord& record,
                                    Offset at) { state_.replay(record, at, log_.committed()); },
              .take_marker = [this](const wire::EndTransactionMarker& marker,
                                    Offset at) { apply_marker(marker, at); },
@@ -221,7 +221,7 @@ private:
                                              const wire::EndTransactionMarker& marker,
                                              std::int8_t transaction_version) {
         const auto turn = take_turn(fiber);
-        if (const auto error = refusal(); error != wire::ErrorCode::kNone) {
+        if (const auto error = rejection(); error != wire::ErrorCode::kNone) {
             return sim::Failure(error);
         }
         return log_.append_marker(fiber, marker, transaction_version, now(fiber), [&](Offset at) {
@@ -239,8 +239,8 @@ private:
         if (state_.next_deadline() < sleeps_until_) earlier_deadline_.notify_all();
     }
 
-    void replay(const std::vector<Record>& records, Offset first) {
-        for (const Record& record : records) {
+    void replay(const std::vector<CoordinatorRecord>& records, Offset first) {
+        for (const CoordinatorRecord& record : records) {
             state_.replay(record, first, log_.committed());
             first = next(first);
         }
@@ -265,8 +265,8 @@ private:
             }
             const auto followed =
                 self->submit(fiber, [&](State&, Now when) { return then(result, when); });
-            const bool is_closed = !followed && self->refusal() != wire::ErrorCode::kNone;
-            settled->set(is_closed ? self->refusal() : result.error);
+            const bool is_closed = !followed && self->rejection() != wire::ErrorCode::kNone;
+            settled->set(is_closed ? self->rejection() : result.error);
         });
         return settled->future();
     }

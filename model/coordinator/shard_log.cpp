@@ -88,7 +88,7 @@ ShardLog::Result<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& rea
 }
 
 ShardLog::Result<ShardLog::Appended> ShardLog::append(
-    sim::Fiber& fiber, const std::vector<Record>& records, Now now,
+    sim::Fiber& fiber, const std::vector<CoordinatorRecord>& records, Now now,
     const std::optional<WriteTransaction>& transaction, const log::OnWritten& on_written) {
     wire::BatchOptions options;
     log::TransactionContext terms;
@@ -99,7 +99,7 @@ ShardLog::Result<ShardLog::Appended> ShardLog::append(
         terms.guard = transaction->guard;
     }
     wire::RecordBatchBuilder batch(options);
-    for (const Record& record : records) {
+    for (const CoordinatorRecord& record : records) {
         batch.append(now.wall_ms, record.key.span(),
                      record.value ? std::optional(record.value->span()) : std::nullopt);
     }
@@ -126,7 +126,8 @@ ShardLog::Result<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
     // Source: Kafka, CoordinatorPartitionWriter.append.
     const bool ignores_isr =
         release_ != config::Release::k3_9 && partition().topic == metadata::kOffsetsTopic;
-    const auto acks = ignores_isr ? replication::Acks::kLeader : replication::Acks::kAll;
+    const auto acks =
+        ignores_isr ? replication::RequiredAcks::kLeader : replication::RequiredAcks::kAll;
     const auto appended = partition_->append(fiber, batch, acks, log::AppendOrigin::kCoordinator,
                                              terms, std::ref(note));
     if (!appended) return sim::Failure(appended.error().code);

@@ -40,7 +40,7 @@ public:
 
     /// Callbacks for the records of the log, in order and with their offsets.
     struct Reader {
-        std::function<void(Record, Offset)> take_record;
+        std::function<void(CoordinatorRecord, Offset)> take_record;
         std::function<void(const wire::EndTransactionMarker&, Offset)> take_marker;
         std::function<bool()> is_wanted;  // Reading stops if it returns false.
     };
@@ -49,8 +49,8 @@ public:
     Result<Offset> read_all(sim::Fiber& fiber, const Reader& reader);
 
     /// Appends the records as one batch. Fails: like Partition::append().
-    Result<Appended> append(sim::Fiber& fiber, const std::vector<Record>& records, Now now,
-                            const std::optional<WriteTransaction>& transaction,
+    Result<Appended> append(sim::Fiber& fiber, const std::vector<CoordinatorRecord>& records,
+                            Now now, const std::optional<WriteTransaction>& transaction,
                             const log::OnWritten& on_written);
     /// Appends the marker of a transaction. Fails: like append().
     Result<Appended> append_marker(sim::Fiber& fiber, const wire::EndTransactionMarker& marker,

@@ -20,7 +20,7 @@ namespace assize::model::group {
 using WaiterId = sim::Id<struct WaiterIdTag, std::uint64_t>;
 
 /// The response to a waiting request. It is sent at once, without waiting for records.
-struct Reply {
+struct WaiterReply {
     WaiterId to;
     std::variant<wire::JoinGroupResponse, wire::SyncGroupResponse> response;
 };
@@ -58,8 +58,8 @@ using Continuation =
 /// The effects of an operation on classic groups, besides its own response. The state of the groups
 /// has already changed: the records are for the next coordinator, and are not replayed here.
 struct Effects {
-    std::vector<coordinator::Record> records = {};
-    std::vector<Reply> replies = {};
+    std::vector<coordinator::CoordinatorRecord> records = {};
+    std::vector<WaiterReply> replies = {};
     Continuation then = {};
 };
 

@@ -59,7 +59,7 @@ void GroupCoordinator::on_elected(const std::shared_ptr<replication::Partition>&
     // If the broker is elected again, its state still equals the replayed log and is kept. A shard
     // that could not be loaded is loaded again.
     const auto known = shards_.find(index);
-    if (known != shards_.end() && known->second.shard->refusal() != ErrorCode::kNotCoordinator) {
+    if (known != shards_.end() && known->second.shard->rejection() != ErrorCode::kNotCoordinator) {
         return known->second.trace->set_epoch(epoch);
     }
     const auto stream =
@@ -120,23 +120,23 @@ auto GroupCoordinator::write(sim::Fiber& fiber, const std::string& group, Decide
 // --- Members.
 
 template <class Response, class Decide>
-Response GroupCoordinator::wait_for_answer(sim::Fiber& fiber, const std::string& group,
-                                           Decide decide, Response (*refused)(ErrorCode)) {
+Response GroupCoordinator::wait_for_response(sim::Fiber& fiber, const std::string& group,
+                                             Decide decide, Response (*rejected)(ErrorCode)) {
     const std::shared_ptr<Shard> shard = shard_of(group);
-    if (!shard) return refused(ErrorCode::kNotCoordinator);
+    if (!shard) return rejected(ErrorCode::kNotCoordinator);
     std::optional<GroupShard::Waiting> later;
     auto submitted = shard->submit(fiber, [&](GroupShard& groups, Now now) {
-        auto answer = decide(groups, now);
-        later = std::move(answer.later);
-        return std::move(answer.outcome);
+        auto response = decide(groups, now);
+        later = std::move(response.later);
+        return std::move(response.outcome);
     });
     if (later) {
         // If the records could not be written, the reply has the error.
         const auto reply = later->get(fiber);
-        return reply ? std::get<Response>(**reply) : refused(ErrorCode::kNotCoordinator);
+        return reply ? std::get<Response>(**reply) : rejected(ErrorCode::kNotCoordinator);
     }
     auto written = shard->wait_until_committed(fiber, std::move(submitted));
-    return written ? std::move(*written) : refused(error_of_append(written.error()));
+    return written ? std::move(*written) : rejected(error_of_append(written.error()));
 }
 
 wire::JoinGroupResponse GroupCoordinator::join(sim::Fiber& fiber,
@@ -147,7 +147,7 @@ wire::JoinGroupResponse GroupCoordinator::join(sim::Fiber& fiber,
             return groups.make_way_for_classic(request.group_id);
         }));
     }
-    return wait_for_answer<wire::JoinGroupResponse>(
+    return wait_for_response<wire::JoinGroupResponse>(
         fiber, request.group_id,
         [&](GroupShard& groups, Now now) { return groups.join(request, origin, now); },
         [](ErrorCode error) { return join_error(error, {}); });
@@ -155,7 +155,7 @@ wire::JoinGroupResponse GroupCoordinator::join(sim::Fiber& fiber,
 
 wire::SyncGroupResponse GroupCoordinator::sync(sim::Fiber& fiber,
                                                const wire::SyncGroupRequest& request) {
-    return wait_for_answer<wire::SyncGroupResponse>(
+    return wait_for_response<wire::SyncGroupResponse>(
         fiber, request.group_id,
         [&](GroupShard& groups, Now now) { return groups.sync(request, now); }, &sync_error);
 }
@@ -198,24 +198,24 @@ wire::OffsetCommitResponse GroupCoordinator::commit(sim::Fiber& fiber,
         return groups.commit(request, version, now);
     });
     if (response) return std::move(*response);
-    wire::OffsetCommitResponse refused;
+    wire::OffsetCommitResponse rejected;
     for (const auto& topic : request.topics) {
-        refused.topics.push_back({.name = topic.name, .topic_id = topic.topic_id});
+        rejected.topics.push_back({.name = topic.name, .topic_id = topic.topic_id});
         for (const auto& partition : topic.partitions) {
-            refused.topics.back().partitions.push_back(
+            rejected.topics.back().partitions.push_back(
                 {.partition_index = partition.partition_index, .error_code = response.error()});
         }
     }
-    return refused;
+    return rejected;
 }
 
 wire::OffsetFetchResponse::Group GroupCoordinator::fetch(
     sim::Fiber& fiber, const wire::OffsetFetchRequest::Group& request,
     RequireStable require_stable) {
-    wire::OffsetFetchResponse::Group refused{.group_id = request.group_id,
-                                             .error_code = ErrorCode::kNotCoordinator};
+    wire::OffsetFetchResponse::Group rejected{.group_id = request.group_id,
+                                              .error_code = ErrorCode::kNotCoordinator};
     const std::shared_ptr<Shard> shard = shard_of(request.group_id);
-    if (!shard) return refused;
+    if (!shard) return rejected;
     const bool is_stable = require_stable == RequireStable::kYes;
     auto response =
         is_stable
@@ -231,8 +231,8 @@ wire::OffsetFetchResponse::Group GroupCoordinator::fetch(
     // Old consumers do not retry after a timeout: this error makes them look for the coordinator.
     const ErrorCode error = error_of_append(response.error());
     const bool is_timeout = error == ErrorCode::kCoordinatorNotAvailable;
-    refused.error_code = is_timeout ? ErrorCode::kNotCoordinator : error;
-    return refused;
+    rejected.error_code = is_timeout ? ErrorCode::kNotCoordinator : error;
+    return rejected;
 }
 
 wire::OffsetDeleteResponse GroupCoordinator::delete_offsets(
@@ -247,14 +247,14 @@ wire::OffsetDeleteResponse GroupCoordinator::delete_offsets(
 
 wire::DescribeGroupsResponse::Group GroupCoordinator::describe(const std::string& group) const {
     const std::shared_ptr<Shard> shard = shard_of(group);
-    wire::DescribeGroupsResponse::Group refused{.error_code = ErrorCode::kNotCoordinator,
-                                                .group_id = group};
-    if (!shard) return refused;
+    wire::DescribeGroupsResponse::Group rejected{.error_code = ErrorCode::kNotCoordinator,
+                                                 .group_id = group};
+    if (!shard) return rejected;
     auto described =
         shard->read([&](const GroupShard& groups, Offset) { return groups.describe(group); });
     if (described) return std::move(*described);
-    refused.error_code = described.error();
-    return refused;
+    rejected.error_code = described.error();
+    return rejected;
 }
 
 wire::ConsumerGroupDescribeResponse::Group GroupCoordinator::describe_modern(
@@ -322,11 +322,11 @@ wire::TxnOffsetCommitResponse GroupCoordinator::commit_in_transaction(
     wire::TxnOffsetCommitResponse response;
     for (std::size_t i = 0; i < request.topics.size(); ++i) {
         const auto& topic = request.topics[i];
-        auto& answers = response.topics.emplace_back();
-        answers.name = topic.name;
-        answers.topic_id = topic.topic_id;
+        auto& responses = response.topics.emplace_back();
+        responses.name = topic.name;
+        responses.topic_id = topic.topic_id;
         for (std::size_t j = 0; j < topic.partitions.size(); ++j) {
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = topic.partitions[j].partition_index,
                  .error_code =
                      written ? written->topics[i].partitions[j].error_code : written.error()});

@@ -110,8 +110,8 @@ private:
     template <class Decide>
     auto write(sim::Fiber& fiber, const std::string& group, Decide decide);
     template <class Response, class Decide>
-    Response wait_for_answer(sim::Fiber& fiber, const std::string& group, Decide decide,
-                             Response (*refused)(wire::ErrorCode));
+    Response wait_for_response(sim::Fiber& fiber, const std::string& group, Decide decide,
+                               Response (*rejected)(wire::ErrorCode));
 
     const Options options_;
     std::map<std::int32_t, Coordinated> shards_;  // By partition.

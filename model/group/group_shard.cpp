@@ -6,7 +6,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "model/group/modern/change_facts.h"
+#include "model/group/modern/change_events.h"
 #include "model/wire/messages/group_metadata_key.h"
 #include "model/wire/messages/group_metadata_value.h"
 
@@ -43,8 +43,8 @@ std::pair<WaiterId, GroupShard::Waiting> GroupShard::add_waiter() {
     return {id, waiters_.try_emplace(id).first->second.future()};
 }
 
-void GroupShard::send_replies(std::vector<Reply> replies) {
-    for (Reply& reply : replies) {
+void GroupShard::send_replies(std::vector<WaiterReply> replies) {
+    for (WaiterReply& reply : replies) {
         const auto waiter = waiters_.extract(reply.to);
         if (!waiter.empty()) waiter.mapped().set(std::move(reply.response));
     }
@@ -169,7 +169,7 @@ void GroupShard::on_metadata(const metadata::MetadataImage& image) {
     modern_.on_metadata(image);
 }
 
-void GroupShard::replay(const coordinator::Record& record, Offset at, Offset committed) {
+void GroupShard::replay(const coordinator::CoordinatorRecord& record, Offset at, Offset committed) {
     const auto type = coordinator::type_of(record.key);
     if (type == wire::OffsetCommitKey::kRecordId) {
         const auto key = coordinator::decode_key<wire::OffsetCommitKey>(record.key);
@@ -312,7 +312,7 @@ GroupShard::Outcome<ErrorCode> GroupShard::delete_group(const std::string& id) c
     } else {
         std::ranges::move(modern_.erase(id), std::back_inserter(outcome.records));
     }
-    return with_removal_facts(std::move(outcome), OffsetRemoval::kDeleted);
+    return with_removal_events(std::move(outcome), OffsetRemoval::kDeleted);
 }
 
 }  // namespace assize::model::group

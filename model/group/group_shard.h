@@ -12,7 +12,7 @@
 
 #include "model/config/broker_config.h"
 #include "model/coordinator/outcome.h"
-#include "model/facts/delay.h"
+#include "model/events/delay.h"
 #include "model/group/classic/classic_groups.h"
 #include "model/group/committed_offsets.h"
 #include "model/group/group_trace.h"
@@ -41,7 +41,7 @@ enum class RequireStable : bool { kNo, kYes };
 /// coordinator::Shard. No function waits.
 ///
 /// Invariant: a group id belongs to a classic group or to one of the new protocol, never to both.
-/// Facts: model/facts/group.h.
+/// Events: model/events/group.h.
 /// Source: Kafka, GroupCoordinatorShard.
 class GroupShard {
 public:
@@ -89,7 +89,7 @@ public:
     wire::OffsetFetchResponse::Group fetch(const wire::OffsetFetchRequest::Group& request,
                                            Offset committed,
                                            RequireStable require_stable = RequireStable::kNo) const;
-    /// Returns the offsets without the facts that fetch() emits.
+    /// Returns the offsets without the events that fetch() emits.
     const CommittedOffsets& committed_offsets() const { return offsets_; }
     /// Commits offsets that stay pending until the transaction ends.
     /// `version`: of the TxnOffsetCommit request.
@@ -114,7 +114,7 @@ public:
     // --- The state of a shard.
 
     void on_metadata(const metadata::MetadataImage& image);
-    void replay(const coordinator::Record& record, Offset at, Offset committed);
+    void replay(const coordinator::CoordinatorRecord& record, Offset at, Offset committed);
     void end_transaction(const wire::EndTransactionMarker& marker, Offset at, Offset committed);
     void on_loaded(Offset end, coordinator::Now now);
     void on_unloaded();
@@ -124,7 +124,7 @@ public:
 private:
     GroupTrace::Generations generations() const;
     std::pair<WaiterId, Waiting> add_waiter();
-    void send_replies(std::vector<Reply> replies);
+    void send_replies(std::vector<WaiterReply> replies);
     /// Returns the outcome of the last call to classic_, and sends its replies at once.
     template <class Response>
     Outcome<Response> classic_outcome(Response response);
@@ -134,27 +134,27 @@ private:
     Outcome<Response> modern_outcome(const std::string& group, Outcome<Response> outcome,
                                      MemberRemoval removal = MemberRemoval::kLeft);
 
-    /// Returns the records of the offsets in a request, and a result for each partition: `refusal`
-    /// for all of them, if it is an error.
+    /// Returns the records of the offsets in a request, and a result for each partition:
+    /// `rejection` for all of them, if it is an error.
     Outcome<wire::OffsetCommitResponse> records_of_commit(const wire::OffsetCommitRequest& request,
-                                                          wire::ErrorCode refusal,
+                                                          wire::ErrorCode rejection,
                                                           coordinator::Now now) const;
-    void replay_offset(const wire::OffsetCommitKey& key, const coordinator::Record& record,
-                       Offset at, Offset committed);
+    void replay_offset(const wire::OffsetCommitKey& key,
+                       const coordinator::CoordinatorRecord& record, Offset at, Offset committed);
     bool takes_from_old_generation(const wire::OffsetCommitRequest& request) const;
-    wire::ErrorCode refusal_in_transaction(const wire::OffsetCommitRequest& request) const;
-    wire::ErrorCode refusal_of_commit(const wire::OffsetCommitRequest& request,
-                                      std::int16_t version) const;
-    wire::ErrorCode refusal_of_classic_commit(const ClassicGroup* group,
-                                              const wire::OffsetCommitRequest& request,
-                                              std::int16_t version) const;
+    wire::ErrorCode rejection_in_transaction(const wire::OffsetCommitRequest& request) const;
+    wire::ErrorCode rejection_of_commit(const wire::OffsetCommitRequest& request,
+                                        std::int16_t version) const;
+    wire::ErrorCode rejection_of_classic_commit(const ClassicGroup* group,
+                                                const wire::OffsetCommitRequest& request,
+                                                std::int16_t version) const;
     /// Adds tombstones for all offsets of a group for which `is_wanted` is true.
     template <class IsWanted>
     void delete_offsets_of(const std::string& group, IsWanted is_wanted,
-                           std::vector<coordinator::Record>& records) const;
-    /// Adds a fact to the outcome for each tombstone of an offset in it.
+                           std::vector<coordinator::CoordinatorRecord>& records) const;
+    /// Adds an event to the outcome for each tombstone of an offset in it.
     template <class Response>
-    Outcome<Response> with_removal_facts(Outcome<Response> outcome, OffsetRemoval reason) const;
+    Outcome<Response> with_removal_events(Outcome<Response> outcome, OffsetRemoval reason) const;
 
     // Expiry of committed offsets.
     bool is_expired(const ClassicGroup& group, const TopicPartition& partition,
@@ -164,7 +164,7 @@ private:
     /// Deletes the offsets of a group for which `is_over` is true. Returns true if others remain.
     template <class IsExpired>
     bool expire_offsets(const std::string& group, IsExpired is_over,
-                        std::vector<coordinator::Record>& records) const;
+                        std::vector<coordinator::CoordinatorRecord>& records) const;
     /// Deletes expired offsets, and groups without members and offsets.
     Outcome<> clean_up(coordinator::Now now) const;
 
@@ -184,7 +184,7 @@ private:
 
 template <class IsWanted>
 void GroupShard::delete_offsets_of(const std::string& group, IsWanted is_wanted,
-                                   std::vector<coordinator::Record>& records) const {
+                                   std::vector<coordinator::CoordinatorRecord>& records) const {
     for (const auto& [partition, offset] : offsets_.of(group)) {
         const wire::OffsetCommitValue* value = offset.newest();
         if (!value || !is_wanted(partition, *value)) continue;
@@ -203,11 +203,11 @@ void GroupShard::delete_offsets_of(const std::string& group, IsWanted is_wanted,
 }
 
 template <class Response>
-GroupShard::Outcome<Response> GroupShard::with_removal_facts(Outcome<Response> outcome,
-                                                             OffsetRemoval reason) const {
+GroupShard::Outcome<Response> GroupShard::with_removal_events(Outcome<Response> outcome,
+                                                              OffsetRemoval reason) const {
     outcome.on_appended = [trace = trace_, reason](const auto& records, Offset at,
                                                    coordinator::Now) {
-        for (const coordinator::Record& record : records) {
+        for (const coordinator::CoordinatorRecord& record : records) {
             const Offset written_at = std::exchange(at, next(at));
             const auto type = coordinator::type_of(record.key);
             if (type == wire::ConsumerGroupMetadataKey::kRecordId) {

@@ -25,16 +25,16 @@ constexpr std::int16_t kValueVersionWithExpiry = 1;
 /// Returns the response for a partition with that offset, or without one.
 template <class Partition>
 Partition fetched(std::int32_t partition, const wire::OffsetCommitValue* value) {
-    Partition answer;
-    answer.partition_index = partition;
-    answer.committed_offset = value ? value->offset : -1;
-    answer.committed_leader_epoch = value ? value->leader_epoch : -1;
-    answer.metadata = value ? value->metadata : "";
-    return answer;
+    Partition response;
+    response.partition_index = partition;
+    response.committed_offset = value ? value->offset : -1;
+    response.committed_leader_epoch = value ? value->leader_epoch : -1;
+    response.metadata = value ? value->metadata : "";
+    return response;
 }
 
 /// Returns true if the offset was committed for this topic, not for an earlier one with its name.
-bool is_of_topic(const wire::OffsetCommitValue& value, const Uuid& topic_id) {
+bool concerns_topic(const wire::OffsetCommitValue& value, const Uuid& topic_id) {
     return value.topic_id.is_zero() || topic_id.is_zero() || value.topic_id == topic_id;
 }
 
@@ -61,10 +61,9 @@ wire::OffsetCommitRequest with_valid_metadata(wire::OffsetCommitRequest request,
 }
 
 /// Returns the record of a partition's offset in a request.
-coordinator::Record record_of(const wire::OffsetCommitRequest& request,
-                              const wire::OffsetCommitRequest::Topic& topic,
-                              const wire::OffsetCommitRequest::Topic::Partition& partition,
-                              std::int64_t now_ms) {
+coordinator::CoordinatorRecord record_of(
+    const wire::OffsetCommitRequest& request, const wire::OffsetCommitRequest::Topic& topic,
+    const wire::OffsetCommitRequest::Topic::Partition& partition, std::int64_t now_ms) {
     wire::OffsetCommitValue value;
     value.offset = partition.committed_offset;
     value.leader_epoch = partition.committed_leader_epoch;
@@ -93,9 +92,9 @@ ErrorCode error_of_txn_offset_commit(ErrorCode error, std::int16_t version) {
 
 // --- OffsetCommit.
 
-ErrorCode GroupShard::refusal_of_classic_commit(const ClassicGroup* group,
-                                                const wire::OffsetCommitRequest& request,
-                                                std::int16_t version) const {
+ErrorCode GroupShard::rejection_of_classic_commit(const ClassicGroup* group,
+                                                  const wire::OffsetCommitRequest& request,
+                                                  std::int16_t version) const {
     const std::int32_t generation = request.generation_id_or_member_epoch;
     if (!group && generation >= 0) {
         return version >= kFirstWithGroupNotFound ? ErrorCode::kGroupIdNotFound
@@ -121,29 +120,29 @@ bool GroupShard::takes_from_old_generation(const wire::OffsetCommitRequest& requ
     return 0 <= generation && generation < now;
 }
 
-ErrorCode GroupShard::refusal_of_commit(const wire::OffsetCommitRequest& request,
-                                        std::int16_t version) const {
+ErrorCode GroupShard::rejection_of_commit(const wire::OffsetCommitRequest& request,
+                                          std::int16_t version) const {
     const ConsumerGroup* modern = modern_.find(request.group_id);
     const ClassicGroup* classic = classic_.find(request.group_id);
     if (takes_from_old_generation(request)) return ErrorCode::kNone;
     return modern ? modern_.check_commit(with_valid_metadata(request, config_), version)
-                  : refusal_of_classic_commit(classic, request, version);
+                  : rejection_of_classic_commit(classic, request, version);
 }
 
 GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::records_of_commit(
-    const wire::OffsetCommitRequest& request, ErrorCode refusal, coordinator::Now now) const {
+    const wire::OffsetCommitRequest& request, ErrorCode rejection, coordinator::Now now) const {
     Outcome<wire::OffsetCommitResponse> outcome;
     for (const auto& topic : request.topics) {
-        auto& answers = outcome.response.topics.emplace_back();
-        answers.name = topic.name;
-        answers.topic_id = topic.topic_id;
+        auto& responses = outcome.response.topics.emplace_back();
+        responses.name = topic.name;
+        responses.topic_id = topic.topic_id;
         for (const auto& partition : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition_index = partition.partition_index;
-            answer.error_code = refusal;
-            if (refusal != ErrorCode::kNone) continue;
+            auto& response = responses.partitions.emplace_back();
+            response.partition_index = partition.partition_index;
+            response.error_code = rejection;
+            if (rejection != ErrorCode::kNone) continue;
             if (has_too_much_metadata(partition, config_)) {
-                answer.error_code = ErrorCode::kOffsetMetadataTooLarge;
+                response.error_code = ErrorCode::kOffsetMetadataTooLarge;
                 continue;
             }
             outcome.records.push_back(record_of(request, topic, partition, now.wall_ms));
@@ -154,16 +153,16 @@ GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::records_of_commit(
 
 GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit(
     const wire::OffsetCommitRequest& request, std::int16_t version, coordinator::Now now) {
-    const ErrorCode refusal = refusal_of_commit(request, version);
-    if (refusal == ErrorCode::kNone) classic_.on_commit(request.group_id, request.member_id, now);
-    auto outcome = records_of_commit(request, refusal, now);
+    const ErrorCode rejection = rejection_of_commit(request, version);
+    if (rejection == ErrorCode::kNone) classic_.on_commit(request.group_id, request.member_id, now);
+    auto outcome = records_of_commit(request, rejection, now);
     // Kafka creates the group in memory even if it writes no offset.
-    if (refusal == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
+    if (rejection == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
         classic_.create_simple(request.group_id);
     outcome.on_appended = [this, member = request.member_id,
                            generation = request.generation_id_or_member_epoch](
                               const auto& records, Offset at, coordinator::Now) {
-        for (const coordinator::Record& record : records) {
+        for (const coordinator::CoordinatorRecord& record : records) {
             const auto key = *coordinator::decode_key<wire::OffsetCommitKey>(record.key);
             const auto value = *coordinator::decode_value<wire::OffsetCommitValue>(*record.value);
             trace_->offset_committed({key.group, {key.topic, key.partition}, at}, value.offset,
@@ -212,7 +211,7 @@ wire::OffsetFetchResponse::Group GroupShard::fetch(const wire::OffsetFetchReques
             const TopicPartition partition{asked.name, index};
             const auto found = offsets.find(partition);
             const auto* value = found == offsets.end() ? nullptr : found->second.as_of(committed);
-            if (value && !is_of_topic(*value, asked.topic_id)) value = nullptr;
+            if (value && !concerns_topic(*value, asked.topic_id)) value = nullptr;
             add(partition, value);
         }
     }
@@ -236,12 +235,12 @@ GroupShard::Outcome<wire::OffsetDeleteResponse> GroupShard::delete_offsets(
     }
     std::set<TopicPartition> deleted;
     for (const auto& topic : request.topics) {
-        auto& answers = outcome.response.topics.emplace_back();
-        answers.name = topic.name;
+        auto& responses = outcome.response.topics.emplace_back();
+        responses.name = topic.name;
         const bool is_read = modern ? modern->subscribed_topics().contains(topic.name)
                                     : classic->is_subscribed_to(topic.name);
         for (const auto& asked : topic.partitions) {
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = asked.partition_index,
                  .error_code = is_read ? ErrorCode::kGroupSubscribedToTopic : ErrorCode::kNone});
             if (!is_read) deleted.insert({topic.name, asked.partition_index});
@@ -251,7 +250,7 @@ GroupShard::Outcome<wire::OffsetDeleteResponse> GroupShard::delete_offsets(
         request.group_id,
         [&](const TopicPartition& each, const auto&) { return deleted.contains(each); },
         outcome.records);
-    return with_removal_facts(std::move(outcome), OffsetRemoval::kDeleted);
+    return with_removal_events(std::move(outcome), OffsetRemoval::kDeleted);
 }
 
 GroupShard::Outcome<> GroupShard::delete_topics(const std::set<std::string>& topics) const {
@@ -265,14 +264,14 @@ GroupShard::Outcome<> GroupShard::delete_topics(const std::set<std::string>& top
             [&](const TopicPartition& each, const auto&) { return topics.contains(each.topic); },
             outcome.records);
     }
-    return with_removal_facts(std::move(outcome), OffsetRemoval::kTopicDeleted);
+    return with_removal_events(std::move(outcome), OffsetRemoval::kTopicDeleted);
 }
 
 // --- Offsets in transactions for GroupShard.
 
 /// Unlike for a plain commit, the state of the group does not matter, and a request with neither a
 /// member nor a generation is accepted: old clients send none.
-ErrorCode GroupShard::refusal_in_transaction(const wire::OffsetCommitRequest& request) const {
+ErrorCode GroupShard::rejection_in_transaction(const wire::OffsetCommitRequest& request) const {
     const ConsumerGroup* modern = modern_.find(request.group_id);
     const ClassicGroup* classic = classic_.find(request.group_id);
     const std::int32_t generation = request.generation_id_or_member_epoch;
@@ -294,18 +293,19 @@ ErrorCode GroupShard::refusal_in_transaction(const wire::OffsetCommitRequest& re
 GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit_in_transaction(
     const wire::OffsetCommitRequest& request, const coordinator::WriteTransaction& transaction,
     std::int16_t version, coordinator::Now now) {
-    const ErrorCode refusal = error_of_txn_offset_commit(refusal_in_transaction(request), version);
-    auto outcome = records_of_commit(request, refusal, now);
-    if (refusal == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
+    const ErrorCode rejection =
+        error_of_txn_offset_commit(rejection_in_transaction(request), version);
+    auto outcome = records_of_commit(request, rejection, now);
+    if (rejection == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
         classic_.create_simple(request.group_id);
-    for (coordinator::Record& record : outcome.records) {
+    for (coordinator::CoordinatorRecord& record : outcome.records) {
         record.producer_id = transaction.producer_id;
     }
     outcome.transaction = transaction;
     outcome.on_appended = [this, transaction, member = request.member_id,
                            generation = request.generation_id_or_member_epoch](
                               const auto& records, Offset at, coordinator::Now) {
-        for (const coordinator::Record& record : records) {
+        for (const coordinator::CoordinatorRecord& record : records) {
             const auto key = *coordinator::decode_key<wire::OffsetCommitKey>(record.key);
             const auto value = *coordinator::decode_value<wire::OffsetCommitValue>(*record.value);
             trace_->offset_pending({key.group, {key.topic, key.partition}, at}, value.offset,
@@ -317,8 +317,9 @@ GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit_in_transactio
     return outcome;
 }
 
-void GroupShard::replay_offset(const wire::OffsetCommitKey& key, const coordinator::Record& record,
-                               Offset at, Offset committed) {
+void GroupShard::replay_offset(const wire::OffsetCommitKey& key,
+                               const coordinator::CoordinatorRecord& record, Offset at,
+                               Offset committed) {
     auto value = record.value ? coordinator::decode_value<wire::OffsetCommitValue>(*record.value)
                               : std::nullopt;
     const bool is_pending =
@@ -365,7 +366,7 @@ bool GroupShard::is_expired(const wire::OffsetCommitValue& value, std::int64_t s
 
 template <class IsExpired>
 bool GroupShard::expire_offsets(const std::string& group, IsExpired is_over,
-                                std::vector<coordinator::Record>& records) const {
+                                std::vector<coordinator::CoordinatorRecord>& records) const {
     bool keeps_any = false;
     delete_offsets_of(
         group,
@@ -398,7 +399,7 @@ GroupShard::Outcome<> GroupShard::clean_up(coordinator::Now now) const {
         if (expire_offsets(id, is_over, outcome.records) || !group->members().empty()) continue;
         std::ranges::move(modern_.erase(id), std::back_inserter(outcome.records));
     }
-    return with_removal_facts(std::move(outcome), OffsetRemoval::kExpired);
+    return with_removal_events(std::move(outcome), OffsetRemoval::kExpired);
 }
 
 }  // namespace assize::model::group

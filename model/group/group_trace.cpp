@@ -1,6 +1,6 @@
 #include "model/group/group_trace.h"
 
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "sim/simulation.h"
 
 namespace assize::model::group {
@@ -20,22 +20,22 @@ std::string text_of(const std::vector<TopicPartition>& partitions) {
 }  // namespace
 
 template <class F>
-void GroupTrace::emit(const F& fact, sim::Changed changed, const std::string& group,
+void GroupTrace::emit(const F& event, sim::Changed changed, const std::string& group,
                       std::int32_t generation) const {
     if (!incarnation_ || !is_loaded_) return;
-    incarnation_->emit(fact, {.changed = changed, .subjects = {subject_of(group, generation)}});
+    incarnation_->emit(event, {.changed = changed, .subjects = {subject_of(group, generation)}});
 }
 
 template <class F>
-void GroupTrace::emit_of_offset(const F& fact, sim::Changed changed, std::int32_t generation,
+void GroupTrace::emit_of_offset(const F& event, sim::Changed changed, std::int32_t generation,
                                 std::optional<std::int64_t> offset) const {
     if (!incarnation_ || !is_loaded_) return;
-    std::vector<sim::Subject> subjects{subject_of(fact.group, generation)};
+    std::vector<sim::Subject> subjects{subject_of(event.group, generation)};
     if (offset) {
         sim::Trace& trace = incarnation_->process().simulation().trace();
-        subjects.push_back({"records", trace.intern(fact.partition), *offset, *offset + 1});
+        subjects.push_back({"records", trace.intern(event.partition), *offset, *offset + 1});
     }
-    incarnation_->emit(fact, {.changed = changed, .subjects = subjects});
+    incarnation_->emit(event, {.changed = changed, .subjects = subjects});
 }
 
 // --- The coordinator.

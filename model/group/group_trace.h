@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/group.h"
+#include "model/events/group.h"
 #include "model/types.h"
 #include "model/wire/control_batch.h"
 #include "sim/process.h"
@@ -17,8 +17,8 @@
 
 namespace assize::model::group {
 
-/// Emits the facts of model/facts/group.h for one coordinator, and those about the offsets of
-/// transactions in model/facts/transaction.h.
+/// Emits the events of model/events/group.h for one coordinator, and those about the offsets of
+/// transactions in model/events/transaction.h.
 ///
 /// Emits nothing before loaded(), so that records of an earlier coordinator can be applied by
 /// the same functions as new ones; and nothing without a process, as in tests of the state
@@ -91,11 +91,11 @@ private:
     sim::Subject subject_of(std::string_view group, std::int32_t generation) const;
     std::vector<sim::Subject> subjects_of(const Generations& groups) const;
     template <class F>
-    void emit(const F& fact, sim::Changed changed, const std::string& group,
+    void emit(const F& event, sim::Changed changed, const std::string& group,
               std::int32_t generation) const;
-    /// `offset`: the committed offset, if the fact refers to records near it.
+    /// `offset`: the committed offset, if the event refers to records near it.
     template <class F>
-    void emit_of_offset(const F& fact, sim::Changed changed, std::int32_t generation,
+    void emit_of_offset(const F& event, sim::Changed changed, std::int32_t generation,
                         std::optional<std::int64_t> offset) const;
 
     std::optional<sim::Incarnation> incarnation_;

@@ -35,7 +35,7 @@ Verdict check_raft_batch(const RecordBatchView& batch, Offset expected,
 using wire::Compression;
 using ValidationResult = sim::Result<void, AppendError>;
 
-ValidationResult refuse(ErrorCode code) {
+ValidationResult reject(ErrorCode code) {
     return sim::Failure(AppendError(code));
 }
 
@@ -60,7 +60,7 @@ public:
     static constexpr std::string_view kNotAppended = "a producer cannot set a log append time";
 
     /// Returns the reason to refuse a record, or nothing if it is valid.
-    std::optional<std::string_view> refusal(const wire::RecordView& record) const {
+    std::optional<std::string_view> rejection(const wire::RecordView& record) const {
         if (wants_keys_ && !record.key) return kNoKey;
         if (create_time_ && record.timestamp_ms != kNoTimestamp) {
             if (!is_near(record.timestamp_ms)) return kBadTime;
@@ -101,7 +101,7 @@ sim::Result<CheckedRecords, AppendError> check_records(wire::RecordReader& reade
     ErrorCode error = ErrorCode::kInvalidRecord;
     std::int32_t index = 0;
     while (const auto record = reader.next()) {
-        if (const auto why = rules.refusal(*record)) {
+        if (const auto why = rules.rejection(*record)) {
             invalid.push_back({index, *why});
             if (*why != RecordRules::kNoKey) error = ErrorCode::kInvalidTimestamp;
         }
@@ -114,7 +114,7 @@ sim::Result<CheckedRecords, AppendError> check_records(wire::RecordReader& reade
     return checked;
 }
 
-ErrorCode refusal_to_unpack(wire::BatchError error) {
+ErrorCode rejection_to_unpack(wire::BatchError error) {
     switch (error) {
         case wire::BatchError::kBadPacking: return ErrorCode::kUnknownServerError;
         case wire::BatchError::kTooLarge: return ErrorCode::kMessageTooLarge;
@@ -149,14 +149,14 @@ ValidationResult recompress(std::vector<std::byte>& records, wire::RecordReader&
     reader.rewind();
     while (auto record = reader.next()) {
         if (record->timestamp_ms < kTimestampMin) {
-            return refuse(ErrorCode::kUnknownServerError);
+            return reject(ErrorCode::kUnknownServerError);
         }
         record->offset = builder.next_offset();
         builder.append(*record);
     }
     records = builder.build();
     if (static_cast<std::int64_t>(records.size()) > rules.config.max_message_bytes) {
-        return refuse(ErrorCode::kMessageTooLarge);
+        return reject(ErrorCode::kMessageTooLarge);
     }
     refresh(batches, records);
     return {};
@@ -256,25 +256,25 @@ ValidationResult take_client_batch(std::vector<std::byte>& records, const LogCon
                                    IncomingBatches& into) {
     into.clear();
     const auto entry = wire::first_entry(records);
-    if (!entry) return refuse(ErrorCode::kCorruptMessage);
+    if (!entry) return reject(ErrorCode::kCorruptMessage);
     if (!*entry || (*entry)->magic != wire::layout::kMagic2) {
-        return refuse(ErrorCode::kInvalidRecord);
+        return reject(ErrorCode::kInvalidRecord);
     }
     const std::size_t size = (*entry)->bytes.size();
-    if (size < wire::layout::kHeaderSize) return refuse(ErrorCode::kCorruptMessage);
+    if (size < wire::layout::kHeaderSize) return reject(ErrorCode::kCorruptMessage);
     const auto another = wire::first_entry(std::span(records).subspan(size));
-    if (!another) return refuse(ErrorCode::kCorruptMessage);
-    if (*another) return refuse(ErrorCode::kInvalidRecord);
+    if (!another) return reject(ErrorCode::kCorruptMessage);
+    if (*another) return reject(ErrorCode::kInvalidRecord);
     records.resize(size);
 
     const RecordBatchView batch = wire::unchecked_batch(records);
-    if (batch.base_offset() != Offset(0)) return refuse(ErrorCode::kInvalidRecord);
+    if (batch.base_offset() != Offset(0)) return reject(ErrorCode::kInvalidRecord);
     if (static_cast<std::int64_t>(size) > config.max_message_bytes) {
-        return refuse(ErrorCode::kMessageTooLarge);
+        return reject(ErrorCode::kMessageTooLarge);
     }
-    if (!wire::check_crc(batch)) return refuse(ErrorCode::kCorruptMessage);
-    if (batch.compression() > Compression::kZstd) return refuse(ErrorCode::kUnknownServerError);
-    if (!is_consistent(batch)) return refuse(ErrorCode::kInvalidRecord);
+    if (!wire::check_crc(batch)) return reject(ErrorCode::kCorruptMessage);
+    if (batch.compression() > Compression::kZstd) return reject(ErrorCode::kUnknownServerError);
+    if (!is_consistent(batch)) return reject(ErrorCode::kInvalidRecord);
     into.add(batch);
     return {};
 }
@@ -284,7 +284,7 @@ ValidationResult check_and_stamp_client_batch(std::vector<std::byte>& records,
                                               IncomingBatches& batches) {
     const RecordBatchView& batch = batches.views.front();
     auto reader = wire::RecordReader::open(batch);
-    if (!reader) return refuse(refusal_to_unpack(reader.error()));
+    if (!reader) return reject(rejection_to_unpack(reader.error()));
     const auto checked = TRY(check_records(*reader, RecordRules(batch, rules)));
 
     const Compression codec = batch.compression();
@@ -293,7 +293,7 @@ ValidationResult check_and_stamp_client_batch(std::vector<std::byte>& records,
     }
     // Kafka tries to build such a batch again, and fails, since it has skipped keys and values.
     if (codec != Compression::kNone && !checked.offsets_ascend_by_one) {
-        return refuse(ErrorCode::kUnknownServerError);
+        return reject(ErrorCode::kUnknownServerError);
     }
     stamp(records, rules, rules.next_offset, checked.max_timestamp_ms);
     refresh(batches, records);

@@ -1,6 +1,6 @@
 #include "model/log/log_directory.h"
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/partition_log.h"
 #include "sim/host.h"
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/append_rules.h"
 #include "model/log/recovery/checkpoint_files.h"
 #include "model/log/recovery/log_loader.h"
@@ -45,14 +45,14 @@ PartitionLog::Result<std::shared_ptr<PartitionLog>> PartitionLog::open_at(
     return log;
 }
 
-std::optional<ErrorCode> PartitionLog::refusal() const {
+std::optional<ErrorCode> PartitionLog::rejection() const {
     if (closed_ || !directory_.online()) return ErrorCode::kKafkaStorageError;
     return std::nullopt;
 }
 
 PartitionLog::Result<sim::Mutex::Guard> PartitionLog::enter(sim::Fiber& fiber) {
     auto guard = lock_.lock(fiber);
-    if (!guard || refusal()) return sim::Failure(ErrorCode::kKafkaStorageError);
+    if (!guard || rejection()) return sim::Failure(ErrorCode::kKafkaStorageError);
     return guard;
 }
 
@@ -156,7 +156,7 @@ PartitionLog::Result<bool> PartitionLog::maybe_increment_log_start_offset(sim::F
 
 PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset) {
     while (true) {
-        if (const auto error = refusal()) return sim::Failure(*error);
+        if (const auto error = rejection()) return sim::Failure(*error);
         TRY(directory_.checked(snapshots_.sync(fiber, offset), "flush"));
         const Offset target = std::min(offset, log_end_offset_);
         if (target <= recovery_point_) return {};
@@ -173,7 +173,7 @@ PartitionLog::Result<void> PartitionLog::flush(sim::Fiber& fiber, Offset offset)
             TRY(directory_.checked(folder_.sync(fiber), "flush"));
         }
         // The broker may have a new log of the partition by now.
-        if (const auto error = refusal()) return sim::Failure(*error);
+        if (const auto error = rejection()) return sim::Failure(*error);
         // Records that were truncated and written again in the meantime were not synced.
         if (cuts != cuts_) continue;
         last_flushed_ = fiber.now();
@@ -192,10 +192,10 @@ PartitionLog::Result<std::size_t> PartitionLog::remove_expired_producers(sim::Fi
     verifications_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     const auto expired = producers_.remove_expired(wall_ms(fiber), config_.producer_id_expiration);
     if (expired.empty()) return 0;
-    ProducersExpired fact{
+    ProducersExpired event{
         .broker = directory_.broker().value(), .topic_id = topic_id_text_, .producer_ids = {}};
-    for (const ProducerId id : expired) fact.producer_ids.push_back(id.value());
-    emit_change(fact, log_start_offset_, log_end_offset_);
+    for (const ProducerId id : expired) event.producer_ids.push_back(id.value());
+    emit_change(event, log_start_offset_, log_end_offset_);
     return expired.size();
 }
 

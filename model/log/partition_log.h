@@ -43,18 +43,17 @@ struct StampingRules;
 /// a change, never in between.
 /// An I/O error takes its whole directory offline. Fails, all that wait: kKafkaStorageError when
 /// the directory is, or goes, offline, and when the log is closed.
-/// It emits all facts of model/facts/log.h, log_producers.h and log_index.h itself: callers do not
-/// have to.
-/// Requires: goes before its LogDirectory does.
-/// Source: UnifiedLog, LocalLog, LogLoader of Kafka 3.9/4.x.
-/// Departs, so that the invariants of logs hold after any power loss: a truncation, and each
-/// rewritten epoch file, is synced; segments are cut from the last to the first; a segment begins
-/// at the log end, and recovery cuts at a gap before one above the recovery point; it syncs what it
-/// fixes; a flush across a truncation or a roll begins anew; a rebuild of producers reads the
-/// batches above the high watermark, so that transactions whose markers lie there stay unstable.
-/// Departs, for simplicity: index files are not preallocated; what Kafka does in Partition for a
-/// follower whose first batch straddles the log start is done in append_as_follower(). A fiber that
-/// is killed in the middle of a truncation, by a disk slow enough, leaves the log closed.
+/// It emits all events of model/events/log.h, log_producers.h and log_index.h itself: callers do
+/// not have to. Requires: goes before its LogDirectory does. Source: UnifiedLog, LocalLog,
+/// LogLoader of Kafka 3.9/4.x. Departs, so that the invariants of logs hold after any power loss: a
+/// truncation, and each rewritten epoch file, is synced; segments are cut from the last to the
+/// first; a segment begins at the log end, and recovery cuts at a gap before one above the recovery
+/// point; it syncs what it fixes; a flush across a truncation or a roll begins anew; a rebuild of
+/// producers reads the batches above the high watermark, so that transactions whose markers lie
+/// there stay unstable. Departs, for simplicity: index files are not preallocated; what Kafka does
+/// in Partition for a follower whose first batch straddles the log start is done in
+/// append_as_follower(). A fiber that is killed in the middle of a truncation, by a disk slow
+/// enough, leaves the log closed.
 class PartitionLog : public std::enable_shared_from_this<PartitionLog>, sim::NonCopyable {
 public:
     template <class T>
@@ -230,7 +229,7 @@ private:
     DiskResult<void> note_epoch(sim::Fiber& fiber, LeaderEpoch epoch, Offset start);
     DiskResult<void> write_epochs(sim::Fiber& fiber);
 
-    // Emitting facts: partition_log_facts.cpp.
+    // Emitting events: partition_log_events.cpp.
     void emit_appended(const wire::RecordBatchView& batch, std::uint32_t sent_crc,
                        AppendOrigin origin);
     void emit_marker(const wire::RecordBatchView& batch);
@@ -287,15 +286,15 @@ private:
 
     /// Waits until this fiber may change the log.
     Result<sim::Mutex::Guard> enter(sim::Fiber& fiber);
-    std::optional<wire::ErrorCode> refusal() const;
+    std::optional<wire::ErrorCode> rejection() const;
     wire::ErrorCode fail(sim::DiskError error, std::string_view what) {
         return directory_.fail(error, what);
     }
     /// Emits an event that changes the records [begin, end).
     template <class F>
-    void emit_change(const F& fact, Offset begin, Offset end) const {
+    void emit_change(const F& event, Offset begin, Offset end) const {
         directory_.incarnation().emit(
-            fact, {.changed = sim::Changed::kYes, .subjects = {records(begin, end)}});
+            event, {.changed = sim::Changed::kYes, .subjects = {records(begin, end)}});
     }
     LogSegment& active() const { return *segments_.back(); }
     Offset end_of_segment(std::size_t index) const;

@@ -2,7 +2,7 @@
 #include <limits>
 #include <utility>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/append_rules.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
@@ -119,7 +119,7 @@ PartitionLog::Result<std::optional<AppendInfo>> PartitionLog::find_duplicate(
                                        .terms = terms,
                                        .config = config_}));
         if (!known) continue;
-        const ProducerBatch& original = *known;
+        const BatchMetadata& original = *known;
         directory_.incarnation().emit(
             DuplicateRecognized{.broker = directory_.broker().value(),
                                 .topic_id = topic_id_text_,

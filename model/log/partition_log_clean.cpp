@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <string>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/partition_log.h"
 
 namespace assize::model::log {

@@ -67,7 +67,7 @@ PartitionLog::Result<FetchData> PartitionLog::read(sim::Fiber& fiber, const Read
 
 PartitionLog::Result<FetchData> PartitionLog::read_once(sim::Fiber& fiber,
                                                         const ReadRequest& request) {
-    if (const auto error = refusal()) return sim::Failure(*error);
+    if (const auto error = rejection()) return sim::Failure(*error);
     if (request.from < log_start_offset_ || request.from > log_end_offset_) {
         return sim::Failure(ErrorCode::kOffsetOutOfRange);
     }
@@ -180,7 +180,7 @@ std::vector<AbortedTxn> PartitionLog::aborted_between(Offset begin, Offset end) 
 
 PartitionLog::Result<std::optional<TimestampedOffset>> PartitionLog::fetch_offset_by_timestamp(
     sim::Fiber& fiber, std::int64_t timestamp_ms) {
-    if (const auto error = refusal()) return sim::Failure(*error);
+    if (const auto error = rejection()) return sim::Failure(*error);
     if (timestamp_ms == kLatestTimestamp) {
         return TimestampedOffset{-1, log_end_offset_, latest_epoch()};
     }

@@ -1,5 +1,5 @@
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/append_rules.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/append_rules.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"

@@ -11,7 +11,7 @@ namespace assize::model::log {
 namespace {
 
 using wire::ErrorCode;
-using Check = sim::Result<std::optional<ProducerBatch>, ErrorCode>;
+using Check = sim::Result<std::optional<BatchMetadata>, ErrorCode>;
 
 Sequence sequence_after(Sequence sequence) {
     if (sequence.value() == std::numeric_limits<std::int32_t>::max()) return Sequence(0);
@@ -19,13 +19,13 @@ Sequence sequence_after(Sequence sequence) {
 }
 
 /// Returns the batch of the log that has the same epoch and sequence numbers, or null.
-const ProducerBatch* find_original(const wire::RecordBatchView& batch,
+const BatchMetadata* find_original(const wire::RecordBatchView& batch,
                                    const ProducerContext& context) {
     if (!context.known || batch.producer_epoch() != context.known->epoch) return nullptr;
     const auto& batches = context.known->batches;
     const bool is_short = context.config.bug == PlantedBug::kDuplicateWindowOfOne;
     const auto begin = is_short && !batches.empty() ? batches.end() - 1 : batches.begin();
-    const auto found = std::find_if(begin, batches.end(), [&](const ProducerBatch& each) {
+    const auto found = std::find_if(begin, batches.end(), [&](const BatchMetadata& each) {
         return each.first_sequence == batch.base_sequence() &&
                each.last_sequence == batch.last_sequence();
     });
@@ -118,7 +118,7 @@ Check check_producer(const wire::RecordBatchView& batch, const ProducerContext& 
     }
     const bool is_client = context.origin == AppendOrigin::kClient;
     if (is_client) {
-        if (const ProducerBatch* original = find_original(batch, context)) return *original;
+        if (const BatchMetadata* original = find_original(batch, context)) return *original;
     }
     if (missing_verification(batch, context)) return sim::Failure(ErrorCode::kInvalidTxnState);
     if (is_client && !is_next(*batch.base_sequence(), epoch, context)) {

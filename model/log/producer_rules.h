@@ -75,7 +75,7 @@ struct ProducerContext {
 /// kTransactionCoordinatorFenced.
 /// Source: Kafka, UnifiedLog.analyzeAndValidateProducerState, ProducerAppendInfo;
 /// docs/kafka/rules.md#idempotent-producers, docs/kafka/rules.md#transactional-writes.
-sim::Result<std::optional<ProducerBatch>, wire::ErrorCode> check_producer(
+sim::Result<std::optional<BatchMetadata>, wire::ErrorCode> check_producer(
     const wire::RecordBatchView& batch, const ProducerContext& context);
 
 /// Returns true if the log has an open transaction of the producer in that epoch.

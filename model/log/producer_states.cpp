@@ -26,8 +26,8 @@ std::int64_t or_minus_one(const std::optional<Offset>& offset) {
 
 void write_entry(std::byte* to, ProducerId id, const ProducerState& state) {
     const bool any = !state.batches.empty();
-    const ProducerBatch none{Sequence(-1), Sequence(-1), Offset(-1), Offset(-1), -1};
-    const ProducerBatch& last = any ? state.batches.back() : none;
+    const BatchMetadata none{Sequence(-1), Sequence(-1), Offset(-1), Offset(-1), -1};
+    const BatchMetadata& last = any ? state.batches.back() : none;
     const auto delta = static_cast<std::int32_t>((last.last_offset - last.first_offset).value());
     wire::store_big_endian(to, id.value());
     wire::store_big_endian(to + 8, state.epoch.value());
@@ -48,7 +48,7 @@ ProducerState read_entry(const std::byte* from) {
     const auto coordinator = wire::load_big_endian<std::int32_t>(from + 34);
     const auto txn = wire::load_big_endian<std::int64_t>(from + 38);
     if (last.value() >= 0) {
-        state.batches.push_back(ProducerBatch{before(last, delta), last,
+        state.batches.push_back(BatchMetadata{before(last, delta), last,
                                               offset - RecordCount(delta), offset,
                                               state.last_timestamp_ms});
     }
@@ -104,7 +104,7 @@ void ProducerStates::update_by_data(ProducerState& state, const wire::RecordBatc
     const auto first = batch.base_sequence();
     const auto last = batch.last_sequence();
     if (!first || !last) return;
-    state.batches.push_back(ProducerBatch{*first, *last, batch.base_offset(), batch.last_offset(),
+    state.batches.push_back(BatchMetadata{*first, *last, batch.base_offset(), batch.last_offset(),
                                           batch.max_timestamp_ms()});
     if (state.batches.size() > kBatchesRemembered) state.batches.pop_front();
 }

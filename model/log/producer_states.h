@@ -18,20 +18,20 @@ namespace assize::model::log {
 inline constexpr std::size_t kBatchesRemembered = 5;
 
 /// A batch of an idempotent producer that is kept to recognise duplicates.
-struct ProducerBatch {
+struct BatchMetadata {
     Sequence first_sequence;
     Sequence last_sequence;
     Offset first_offset;
     Offset last_offset;
     std::int64_t timestamp_ms;
 
-    bool operator==(const ProducerBatch&) const = default;
+    bool operator==(const BatchMetadata&) const = default;
 };
 
 /// The state of one producer id in a log.
 struct ProducerState {
     ProducerEpoch epoch;
-    std::deque<ProducerBatch> batches = {};  // The last few of this epoch, the oldest first.
+    std::deque<BatchMetadata> batches = {};  // The last few of this epoch, the oldest first.
     std::optional<std::int32_t> coordinator_epoch = std::nullopt;  // Of the last marker.
     std::int64_t last_timestamp_ms = -1;
     std::optional<Offset> txn_first_offset = std::nullopt;  // Of the transaction that is open.

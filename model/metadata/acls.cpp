@@ -7,7 +7,7 @@
 
 namespace assize::model::metadata {
 
-Refusal no_authorizer() {
+Rejection no_authorizer() {
     return {wire::ErrorCode::kSecurityDisabled, "No Authorizer is configured on the broker"};
 }
 
@@ -18,17 +18,17 @@ Decision<void> check_new_acl(const security::AclBinding& acl) {
     };
     if (!is_concrete(acl.resource_type) || !is_concrete(acl.pattern_type) ||
         !is_concrete(acl.operation) || !is_concrete(acl.permission)) {
-        return refuse(wire::ErrorCode::kUnknownServerError,
+        return reject(wire::ErrorCode::kUnknownServerError,
                       "An ACL must not have the values UNKNOWN, ANY or MATCH.");
     }
     constexpr auto kInvalid = wire::ErrorCode::kInvalidRequest;
-    if (acl.resource_name.empty()) return refuse(kInvalid, "Invalid empty resource name");
+    if (acl.resource_name.empty()) return reject(kInvalid, "Invalid empty resource name");
     if (acl.resource_type == security::ResourceType::kCluster &&
         acl.resource_name != security::kClusterName) {
-        return refuse(kInvalid, "The only valid name for the CLUSTER resource is kafka-cluster");
+        return reject(kInvalid, "The only valid name for the CLUSTER resource is kafka-cluster");
     }
     if (acl.principal.find(':') == std::string::npos) {
-        return refuse(kInvalid, "The principal " + acl.principal + " has no type such as User:");
+        return reject(kInvalid, "The principal " + acl.principal + " has no type such as User:");
     }
     return {};
 }

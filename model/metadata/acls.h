@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "model/security/authorizer.h"
 #include "model/wire/messages/describe_acls.h"
 
@@ -46,7 +46,7 @@ security::AclBindingFilter to_filter(const Message& filter) {
 }
 
 /// The error of all requests about ACLs at a node without an authorizer.
-Refusal no_authorizer();
+Rejection no_authorizer();
 
 /// Fails: kUnknownServerError for a value that is unknown or only valid in filters;
 /// kInvalidRequest for an invalid name or principal.

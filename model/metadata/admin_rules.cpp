@@ -34,7 +34,7 @@ Decision<std::vector<BrokerIds>> manual_placement(const MetadataImage& image,
                                                   const wire::CreateTopicsRequest::Topic& topic,
                                                   UnknownBrokers unknown) {
     if (topic.num_partitions != kAsConfigured || topic.replication_factor != kAsConfigured) {
-        return refuse(ErrorCode::kInvalidRequest,
+        return reject(ErrorCode::kInvalidRequest,
                       "A manual partition assignment was specified, but numPartitions or "
                       "replicationFactor was not set to -1.");
     }
@@ -45,14 +45,14 @@ Decision<std::vector<BrokerIds>> manual_placement(const MetadataImage& image,
         if (!placed.empty()) factor = placed.begin()->second.size();
         TRY(check_assignment(image, replicas, factor, unknown));
         if (!placed.emplace(assignment.partition_index, replicas).second) {
-            return refuse(ErrorCode::kInvalidReplicaAssignment,
+            return reject(ErrorCode::kInvalidReplicaAssignment,
                           fmt::format("Found multiple manual partition assignments for partition "
                                       "{}",
                                       assignment.partition_index));
         }
     }
     if (placed.begin()->first != 0 || placed.rbegin()->first != std::ssize(placed) - 1) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
+        return reject(ErrorCode::kInvalidReplicaAssignment,
                       "partitions should be a consecutive 0-based integer sequence");
     }
     std::vector<BrokerIds> placement;
@@ -64,23 +64,23 @@ Decision<std::vector<BrokerIds>> manual_placement(const MetadataImage& image,
 bool wants_tiered_storage(const Settings& settings) {
     const auto enable = settings.find("remote.storage.enable");
     if (enable == settings.end()) return false;
-    const config::KeyFacts* key = config::find_key(Scope::kTopic, enable->first);
+    const config::KeyDefinition* key = config::find_key(Scope::kTopic, enable->first);
     return config::canonical_text(*key, enable->second) == "true";
 }
 
 Decision<void> check_topic_settings(const MetadataImage& image, const config::BrokerConfig& file,
                                     const Settings& settings) {
     const auto valid = config::canonical_settings(file.release, Scope::kTopic, settings);
-    if (!valid) return refuse(ErrorCode::kInvalidConfig, valid.error().message);
+    if (!valid) return reject(ErrorCode::kInvalidConfig, valid.error().message);
     for (const auto& [name, value] : settings) {
         if (!config::find_key(file.release, Scope::kTopic, name))
-            return refuse(ErrorCode::kInvalidConfig, "Unknown topic config name: " + name);
+            return reject(ErrorCode::kInvalidConfig, "Unknown topic config name: " + name);
     }
     const auto defaults = config::topic_defaults(broker_config(image, file));
     const auto parsed = config::parse_onto(defaults, settings);
-    if (!parsed) return refuse(ErrorCode::kInvalidConfig, parsed.error().message);
+    if (!parsed) return reject(ErrorCode::kInvalidConfig, parsed.error().message);
     if (wants_tiered_storage(settings)) {
-        return refuse(ErrorCode::kInvalidConfig,
+        return reject(ErrorCode::kInvalidConfig,
                       "Tiered Storage functionality is disabled in the broker. Topic cannot be "
                       "configured with remote log storage.");
     }
@@ -103,16 +103,16 @@ Decision<void> apply_change(config::Scope scope,
                             config::Settings& settings) {
     const auto operation = config::operation_of(change.config_operation);
     if (!operation) {
-        return refuse(
+        return reject(
             ErrorCode::kUnknownServerError,
             fmt::format("Unknown operation {} on {}", change.config_operation, change.name));
     }
     if (!change.value && operation != Operation::kDelete) {
-        return refuse(ErrorCode::kInvalidRequest,
+        return reject(ErrorCode::kInvalidRequest,
                       fmt::format("Null value not supported for : {}", change.name));
     }
     if (apply(scope, *operation, change.name, change.value.value_or(""), settings)) return {};
-    return refuse(
+    return reject(
         ErrorCode::kInvalidConfig,
         fmt::format("Can't {} to key {} because its type is not LIST.",
                     operation == Operation::kAppend ? "APPEND" : "SUBTRACT", change.name));
@@ -133,7 +133,7 @@ Decision<std::vector<BrokerIds>> place(const MetadataImage& image, const config:
 
 Decision<void> check_topic_name(std::string_view name) {
     const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidTopicException, std::move(why));
+        return reject(ErrorCode::kInvalidTopicException, std::move(why));
     };
     if (name.empty()) return invalid("Topic name is invalid: the empty string is not allowed");
     if (name == "." || name == "..") {
@@ -161,7 +161,7 @@ Decision<void> check_assignment(const MetadataImage& image, const BrokerIds& rep
                                 std::optional<std::size_t> replication_factor,
                                 UnknownBrokers unknown) {
     const auto invalid = [](std::string why) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment, std::move(why));
+        return reject(ErrorCode::kInvalidReplicaAssignment, std::move(why));
     };
     if (replicas.empty()) {
         return invalid("The manual partition assignment includes an empty replica list.");
@@ -192,11 +192,11 @@ Decision<std::vector<BrokerIds>> place_new_topic(const MetadataImage& image,
                                                  UnknownBrokers unknown, sim::Random& random) {
     if (!topic.assignments.empty()) return manual_placement(image, topic, unknown);
     if (topic.replication_factor < kAsConfigured || topic.replication_factor == 0) {
-        return refuse(ErrorCode::kInvalidReplicationFactor,
+        return reject(ErrorCode::kInvalidReplicationFactor,
                       "Replication factor must be larger than 0, or -1 to use the default value.");
     }
     if (topic.num_partitions < kAsConfigured || topic.num_partitions == 0) {
-        return refuse(ErrorCode::kInvalidPartitions,
+        return reject(ErrorCode::kInvalidPartitions,
                       "Number of partitions was set to an invalid non-positive value.");
     }
     const std::int32_t partitions =
@@ -212,11 +212,11 @@ Decision<std::vector<BrokerIds>> place_more_partitions(
     const wire::CreatePartitionsRequest::Topic& wanted, sim::Random& random) {
     const auto now = static_cast<std::int64_t>(size.partitions);
     if (wanted.count == now) {
-        return refuse(ErrorCode::kInvalidPartitions,
+        return reject(ErrorCode::kInvalidPartitions,
                       fmt::format("Topic already has {} partition(s).", now));
     }
     if (wanted.count < now) {
-        return refuse(ErrorCode::kInvalidPartitions,
+        return reject(ErrorCode::kInvalidPartitions,
                       fmt::format("The topic {} currently has {} partition(s); {} would not be an "
                                   "increase.",
                                   wanted.name, now, wanted.count));
@@ -228,7 +228,7 @@ Decision<std::vector<BrokerIds>> place_more_partitions(
                      random, ExistingPartitions{size.partitions, size.first_replica});
     }
     if (std::ssize(*wanted.assignments) != more) {
-        return refuse(ErrorCode::kInvalidReplicaAssignment,
+        return reject(ErrorCode::kInvalidReplicaAssignment,
                       fmt::format("Attempted to add {} additional partition(s), but only {} "
                                   "assignment(s) were specified.",
                                   more, wanted.assignments->size()));
@@ -247,7 +247,7 @@ Decision<Settings> settings_of_new_topic(const MetadataImage& image,
     Settings settings;
     for (const auto& each : topic.configs) {
         if (!each.value) {
-            return refuse(ErrorCode::kInvalidConfig,
+            return reject(ErrorCode::kInvalidConfig,
                           fmt::format("Null value not supported for topic configs: {}", each.name));
         }
         settings.insert_or_assign(each.name, *each.value);
@@ -275,7 +275,7 @@ Decision<config::Settings> settings_after(
     std::set<std::string> names;
     for (const auto& change : resource.configs) {
         if (!names.insert(change.name).second) {
-            return refuse(ErrorCode::kInvalidRequest,
+            return reject(ErrorCode::kInvalidRequest,
                           fmt::format("Error due to duplicate config keys: {}", change.name));
         }
         TRY(apply_change(scope, change, settings));
@@ -288,7 +288,7 @@ Decision<config::Settings> settings_after(const config::Settings&,
     config::Settings settings;
     for (const auto& each : resource.configs) {
         if (!each.value) {
-            return refuse(ErrorCode::kInvalidRequest,
+            return reject(ErrorCode::kInvalidRequest,
                           fmt::format("Null value not supported for : {}", each.name));
         }
         settings.insert_or_assign(each.name, *each.value);
@@ -299,11 +299,11 @@ Decision<config::Settings> settings_after(const config::Settings&,
 Decision<void> check_topic_change(const MetadataImage& image, const config::BrokerConfig& file,
                                   const std::string& name, const Settings& settings) {
     if (name.empty())
-        return refuse(ErrorCode::kInvalidRequest, "Default topic resources are not allowed.");
+        return reject(ErrorCode::kInvalidRequest, "Default topic resources are not allowed.");
     TRY(check_topic_name(name));
     if (auto valid = check_topic_settings(image, file, settings); !valid) return valid;
     if (image.topics.find(std::string_view(name))) return {};
-    return refuse(ErrorCode::kUnknownTopicOrPartition,
+    return reject(ErrorCode::kUnknownTopicOrPartition,
                   fmt::format("The topic '{}' does not exist.", name));
 }
 

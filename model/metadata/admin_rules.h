@@ -13,7 +13,7 @@
 
 #include "model/config/broker_config.h"
 #include "model/metadata/image.h"
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "model/wire/messages/alter_configs.h"
 #include "model/wire/messages/create_partitions.h"
 #include "model/wire/messages/create_topics.h"

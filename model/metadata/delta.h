@@ -80,7 +80,7 @@ wire::RegisterBrokerRecord to_record(const BrokerRegistration& broker);
 wire::ConfigRecord to_record(const ConfigResource& resource, std::string key,
                              std::optional<std::string> value);
 wire::RegisterControllerRecord to_record(const ControllerRegistration& controller);
-wire::UserScramCredentialRecord to_record(const ScramUser& user,
+wire::UserScramCredentialRecord to_record(const ScramCredentialKey& user,
                                           const security::ScramCredential& credential);
 wire::AccessControlEntryRecord to_record(const security::StandardAcl& acl);
 wire::PartitionRecord to_record(const Uuid& topic, std::int32_t index,

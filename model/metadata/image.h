@@ -38,9 +38,9 @@ std::string to_string(const QuotaEntity& entity);
 using ClientQuotas = std::map<QuotaEntity, std::map<std::string, wire::Float64>>;
 
 /// A user with one of its SCRAM mechanisms, by Kafka's number.
-using ScramUser = std::pair<std::string, std::int8_t>;
+using ScramCredentialKey = std::pair<std::string, std::int8_t>;
 
-using ScramCredentials = std::map<ScramUser, security::ScramCredential>;
+using ScramCredentials = std::map<ScramCredentialKey, security::ScramCredential>;
 
 struct TopicImage {
     std::string name;

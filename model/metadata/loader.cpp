@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
-#include "model/facts/metadata.h"
-#include "model/facts/security.h"
+#include "model/events/metadata.h"
+#include "model/events/security.h"
 #include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"

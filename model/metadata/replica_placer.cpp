@@ -165,7 +165,7 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
                                                 std::int32_t replication_factor,
                                                 sim::Random& random, Shuffle shuffle) {
     if (replication_factor <= 0) {
-        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
+        return reject(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Invalid replication factor {}: the replication factor must be "
                                   "positive.",
                                   replication_factor));
@@ -173,13 +173,13 @@ Decision<std::vector<BrokerIds>> place_replicas(const std::vector<UsableBroker>&
     const auto unfenced =
         std::count_if(brokers.begin(), brokers.end(), [](const auto& b) { return !b.fenced; });
     if (unfenced == 0) {
-        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
+        return reject(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Unable to replicate the partition {} time(s): All brokers are "
                                   "currently fenced.",
                                   replication_factor));
     }
     if (replication_factor > std::ssize(brokers)) {
-        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
+        return reject(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Unable to replicate the partition {} time(s): The target "
                                   "replication factor of {} cannot be reached because only {} "
                                   "broker(s) are registered.",
@@ -203,11 +203,11 @@ Decision<std::vector<BrokerIds>> place_round_robin(const std::vector<UsableBroke
                                                    sim::Random& random,
                                                    std::optional<ExistingPartitions> existing) {
     if (replication_factor <= 0) {
-        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
+        return reject(wire::ErrorCode::kInvalidReplicationFactor,
                       "Replication factor must be larger than 0.");
     }
     if (replication_factor > std::ssize(brokers)) {
-        return refuse(wire::ErrorCode::kInvalidReplicationFactor,
+        return reject(wire::ErrorCode::kInvalidReplicationFactor,
                       fmt::format("Replication factor: {} larger than available brokers: {}.",
                                   replication_factor, brokers.size()));
     }

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/metadata/image.h"
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "sim/random.h"
 
 namespace assize::model::metadata {

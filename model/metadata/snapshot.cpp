@@ -47,7 +47,7 @@ wire::RegisterControllerRecord to_record(const ControllerRegistration& controlle
     return record;
 }
 
-wire::UserScramCredentialRecord to_record(const ScramUser& user,
+wire::UserScramCredentialRecord to_record(const ScramCredentialKey& user,
                                           const security::ScramCredential& credential) {
     return {.name = user.first,
             .mechanism = user.second,

@@ -4,7 +4,7 @@
 
 #include "model/controller/kraft/raft_node.h"
 #include "model/delay.h"
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "model/metadata/delta.h"
 #include "model/metadata/record.h"
 #include "sim/sync/task_group.h"
@@ -90,7 +90,7 @@ bool MetadataFeed::take_from_queue(sim::Fiber& fiber) {
         const auto done = batch ? read(*batch) : read(std::get<kraft::SnapshotContents>(step));
         if (done) continue;
         fiber.incarnation().emit(
-            MetadataRefused{node_.value(), done.error().message, done.error().is_about_acl},
+            MetadataRejected{node_.value(), done.error().message, done.error().is_about_acl},
             {.changed = sim::Changed::kYes});
         return false;
     }

@@ -115,7 +115,7 @@ private:
     void run_broker(sim::Fiber& fiber, log::LogManager& logs);
     void drive_quorum(sim::Fiber& fiber);
     void drive_feed(sim::Fiber& fiber);
-    void end_because(sim::Fiber& fiber, std::string_view why, bool is_of_metadata = false);
+    void end_because(sim::Fiber& fiber, std::string_view why, bool concerns_metadata = false);
     bool ended() const { return ended_ || controls_.shutdown_requested_; }
 
     const NodeSetup& setup_;
@@ -126,7 +126,7 @@ private:
     std::unique_ptr<NodeAuthorizer> authorizer_;  // Null if none is configured.
     std::unique_ptr<kraft::RaftNode> quorum_;
     controller::QuorumController* controller_ = nullptr;  // Null if not running, or if none.
-    Membership* broker_ = nullptr;                        // Null if not running.
+    ClusterMembership* broker_ = nullptr;                 // Null if not running.
     bool ended_ = false;                                  // Set after a fatal error.
     bool quorum_ended_ = false;
 };
@@ -223,11 +223,11 @@ void Node::drive_feed(sim::Fiber& fiber) {
     end_because(fiber, "a record of the metadata log is invalid", true);
 }
 
-void Node::end_because(sim::Fiber& fiber, std::string_view why, bool is_of_metadata) {
+void Node::end_because(sim::Fiber& fiber, std::string_view why, bool concerns_metadata) {
     if (std::exchange(ended_, true)) return;
     fiber.incarnation().emit(NodeFailed{.node = setup_.config.node_id.value(),
                                         .why = std::string(why),
-                                        .is_of_metadata = is_of_metadata},
+                                        .concerns_metadata = concerns_metadata},
                              {.changed = sim::Changed::kYes});
     controls_.changed_.notify_all();
 }

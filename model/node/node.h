@@ -5,7 +5,7 @@
 
 #include "model/broker/node_setup.h"
 #include "model/controller/kraft/listener.h"
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "model/metadata/image.h"
 #include "model/types.h"
 #include "sim/fiber.h"

@@ -57,9 +57,9 @@ Errors AddPartitionsToTxnManager::add_or_verify(sim::Fiber& fiber,
     const auto address = options_.find_coordinator(producer.transactional_id);
     if (!address) return errors_for_all(transaction, ErrorCode::kCoordinatorNotAvailable);
     Coordinator& coordinator = coordinator_at(*address);
-    const auto answer = enqueue(coordinator.next, transaction, operation);
+    const auto response = enqueue(coordinator.next, transaction, operation);
     coordinator.arrived.notify_one();
-    const auto errors = answer.get(fiber);
+    const auto errors = response.get(fiber);
     return errors ? **errors : errors_for_all(transaction, ErrorCode::kNetworkException);
 }
 
@@ -83,26 +83,26 @@ sim::Future<Errors> AddPartitionsToTxnManager::enqueue(Batch& batch, Transaction
                                                        TransactionSupportedOperation operation) {
     if (batch.by_id.empty()) batch.operation = operation;
     Waiting incoming{.transaction = std::move(transaction)};
-    auto answer = incoming.answer.future();
+    auto response = incoming.response.future();
     const std::string& id = incoming.transaction.transactional_id;
     const auto known = batch.by_id.find(id);
     if (known != batch.by_id.end()) {
         const std::int16_t epoch = incoming.transaction.producer_epoch;
         Waiting& earlier = known->second;
         if (epoch < earlier.transaction.producer_epoch) {
-            incoming.answer.set(
+            incoming.response.set(
                 errors_for_all(incoming.transaction, ErrorCode::kInvalidProducerEpoch));
-            return answer;
+            return response;
         }
         // With the same epoch it is a retry: the earlier request fails with a retriable error.
         const bool is_fenced = earlier.transaction.producer_epoch < epoch;
-        earlier.answer.set(
+        earlier.response.set(
             errors_for_all(earlier.transaction, is_fenced ? ErrorCode::kInvalidProducerEpoch
                                                           : ErrorCode::kNetworkException));
         batch.by_id.erase(known);
     }
     batch.by_id.emplace(std::string(id), std::move(incoming));
-    return answer;
+    return response;
 }
 
 void AddPartitionsToTxnManager::run(sim::Fiber& fiber, Coordinator& coordinator) {
@@ -115,18 +115,18 @@ void AddPartitionsToTxnManager::run(sim::Fiber& fiber, Coordinator& coordinator)
         }
         const auto response = coordinator.client.call(fiber, request, kAddPartitionsVersion);
         if (response && response->error_code == ErrorCode::kNone) {
-            answer(asked, *response);
+            respond(asked, *response);
             continue;
         }
         const ErrorCode error = response ? response->error_code : ErrorCode::kNetworkException;
         for (auto& [id, waiting] : asked.by_id) {
-            waiting.answer.set(errors_for_all(waiting.transaction, error));
+            waiting.response.set(errors_for_all(waiting.transaction, error));
         }
     }
 }
 
-void AddPartitionsToTxnManager::answer(Batch& asked,
-                                       const wire::AddPartitionsToTxnResponse& response) {
+void AddPartitionsToTxnManager::respond(Batch& asked,
+                                        const wire::AddPartitionsToTxnResponse& response) {
     for (const auto& result : response.results_by_transaction) {
         auto waiting = asked.by_id.extract(result.transactional_id);
         if (waiting.empty()) continue;
@@ -139,7 +139,7 @@ void AddPartitionsToTxnManager::answer(Batch& asked,
                                error_for_producer(error, asked.operation));
             }
         }
-        waiting.mapped().answer.set(std::move(errors));
+        waiting.mapped().response.set(std::move(errors));
     }
 }
 

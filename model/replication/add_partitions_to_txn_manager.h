@@ -79,7 +79,7 @@ private:
     using Transaction = wire::AddPartitionsToTxnRequest::Transaction;
     struct Waiting {
         Transaction transaction;
-        sim::Promise<Errors> answer = {};
+        sim::Promise<Errors> response = {};
     };
     /// The transactions of the next request. As in Kafka, the first client determines how the
     /// errors of all are translated.
@@ -99,7 +99,7 @@ private:
     static sim::Future<Errors> enqueue(Batch& batch, Transaction transaction,
                                        TransactionSupportedOperation operation);
     static void run(sim::Fiber& fiber, Coordinator& coordinator);
-    static void answer(Batch& asked, const wire::AddPartitionsToTxnResponse& response);
+    static void respond(Batch& asked, const wire::AddPartitionsToTxnResponse& response);
 
     const Options options_;
     std::map<sim::Address, std::unique_ptr<Coordinator>> coordinators_;

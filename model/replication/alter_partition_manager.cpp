@@ -26,7 +26,7 @@ void AlterPartitionManager::run(sim::Fiber& fiber) {
         if (!response && response.error() == metadata::ControlPlaneError::kStopped) return;
         if (response && response->error_code == ErrorCode::kNone) {
             delay_at(fiber, DelayPoint::kAlterPartitionCallback);
-            take_answers(fiber, *response, asked);
+            take_responses(fiber, *response, asked);
         }
         if (asked.empty()) continue;
         // Retries proposals that failed or got no response, except those replaced by a newer one.
@@ -58,21 +58,21 @@ wire::AlterPartitionRequest AlterPartitionManager::request_for(const Proposals& 
     return request;
 }
 
-void AlterPartitionManager::take_answers(sim::Fiber& fiber,
-                                         const wire::AlterPartitionResponse& response,
-                                         Proposals& asked) {
+void AlterPartitionManager::take_responses(sim::Fiber& fiber,
+                                           const wire::AlterPartitionResponse& response,
+                                           Proposals& asked) {
     for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions) {
             const auto found = asked.find({topic.topic_id, partition.partition_index});
             if (found == asked.end()) continue;
             const IsrProposal& proposal = found->second;
-            const IsrResponse answer{.error = partition.error_code,
-                                     .proposed_in = proposal.leader_epoch,
-                                     .proposed_upon = proposal.partition_epoch,
-                                     .leader_epoch = LeaderEpoch(partition.leader_epoch),
-                                     .partition_epoch = PartitionEpoch(partition.partition_epoch),
-                                     .isr = metadata::to_broker_ids(partition.isr)};
-            const Resend again = proposal.requester->on_isr_response(answer, fiber.wall_time());
+            const IsrResponse reply{.error = partition.error_code,
+                                    .proposed_in = proposal.leader_epoch,
+                                    .proposed_upon = proposal.partition_epoch,
+                                    .leader_epoch = LeaderEpoch(partition.leader_epoch),
+                                    .partition_epoch = PartitionEpoch(partition.partition_epoch),
+                                    .isr = metadata::to_broker_ids(partition.isr)};
+            const Resend again = proposal.requester->on_isr_response(reply, fiber.wall_time());
             if (again == Resend::kNo) asked.erase(found);
         }
     }

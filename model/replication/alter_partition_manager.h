@@ -41,8 +41,8 @@ private:
     using Proposals = std::map<Key, IsrProposal>;
 
     wire::AlterPartitionRequest request_for(const Proposals& proposals) const;
-    void take_answers(sim::Fiber& fiber, const wire::AlterPartitionResponse& response,
-                      Proposals& asked);
+    void take_responses(sim::Fiber& fiber, const wire::AlterPartitionResponse& response,
+                        Proposals& asked);
     static Key key_of(const IsrProposal& proposal);
 
     const BrokerId broker_;

@@ -95,7 +95,7 @@ void FetchSet::end_fetch() {
     is_fetching_ = false;
     waiting_ = nullptr;
     for (const auto& [rank, entry] : active_) {
-        entry->refusal = wire::ErrorCode::kNone;
+        entry->rejection = wire::ErrorCode::kNone;
         entry->watch.reset();
         entry->replica.reset();
     }

@@ -48,7 +48,7 @@ public:
 
         FetchSet& set;
         /// An error with which this fetch answers the partition without a read.
-        wire::ErrorCode refusal = wire::ErrorCode::kNone;
+        wire::ErrorCode rejection = wire::ErrorCode::kNone;
         FetchedPartition found = {.error = wire::ErrorCode::kNone};  // By the last read.
         bool goes_last = false;                                      // See remember().
         std::weak_ptr<Partition> read_from;                          // In the last fetch.

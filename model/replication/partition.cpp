@@ -3,7 +3,7 @@
 #include <iterator>
 #include <utility>
 
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
@@ -119,16 +119,16 @@ Partition::Result<Partition::RoleChange> Partition::become_follower(
     return RoleChange{.new_leader_epoch = true};
 }
 
-void Partition::stop(wire::ErrorCode answer_from_now_on) {
+void Partition::stop(wire::ErrorCode respond_from_now_on) {
     if (stopped_) return;
     end_idle();
     const Offset end = log_ ? log_->log_end_offset() : Offset(0);
     emit(ReplicaStopped{.broker = context_.broker,
                         .topic_id = topic_id_text_,
                         .leader_epoch = leader_epoch_,
-                        .error = to_string(answer_from_now_on)},
+                        .error = to_string(respond_from_now_on)},
          sim::Changed::kYes, end, next(end));
-    stopped_ = answer_from_now_on;
+    stopped_ = respond_from_now_on;
     role_.emplace<std::monostate>();
     wake_all();
 }

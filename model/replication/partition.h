@@ -33,7 +33,7 @@ struct TransactionStart;
 namespace assize::model::replication {
 
 /// The `acks` of a producer: the replicas that must have a record before it is acknowledged.
-enum class Acks : std::int16_t { kAll = -1, kNone = 0, kLeader = 1 };
+enum class RequiredAcks : std::int16_t { kAll = -1, kNone = 0, kLeader = 1 };
 
 /// The role of a replica in its partition.
 enum class Role : std::uint8_t { kNone, kLeader, kFollower };
@@ -65,7 +65,7 @@ struct OffsetQuery {
 /// Any number of fibers may use it. Appends, truncations and role changes exclude each other, so
 /// that a leader never appends in the epoch of another. The role is checked again after each wait.
 /// Invariant: the leader epoch never decreases; followers only serve up to the high watermark.
-/// Facts: model/facts/replication.h. The log emits appends, truncations and high watermarks.
+/// Events: model/events/replication.h. The log emits appends, truncations and high watermarks.
 /// Source: Kafka, Partition.scala. Departs: a fetch reads without a lock, and checks the role again
 /// afterwards; each new leader epoch resets the state of the followers, while Kafka keeps it if the
 /// leader stays.
@@ -117,7 +117,7 @@ public:
                                        const metadata::PartitionRegistration& registration,
                                        std::shared_ptr<log::PartitionLog> log);
     /// Stops the replica because it is deleted or its directory failed. Waiting requests fail.
-    void stop(wire::ErrorCode answer_from_now_on);
+    void stop(wire::ErrorCode respond_from_now_on);
 
     // --- Producing.
 
@@ -128,8 +128,8 @@ public:
     /// Appends as leader. Fails, without appending: as the log; kNotLeaderOrFollower;
     /// kNotEnoughReplicas with kAll, if the ISR is too small.
     sim::Result<Appended, log::AppendError> append(sim::Fiber& fiber,
-                                                   std::span<const std::byte> records, Acks acks,
-                                                   log::AppendOrigin origin,
+                                                   std::span<const std::byte> records,
+                                                   RequiredAcks acks, log::AppendOrigin origin,
                                                    const log::TransactionContext& terms = {},
                                                    const log::OnWritten& on_written = {});
     /// Calls PartitionLog::start_verification(). Fails also with kNotLeaderOrFollower.
@@ -158,8 +158,8 @@ public:
     std::optional<wire::Bytes> overwritten_records(sim::Fiber& fiber, const PartitionFetch& fetch,
                                                    log::FilePosition position, std::int32_t size);
     /// Returns true if such a fetch would fail now.
-    bool refuses(const FetchParams& params, const PartitionFetch& fetch) const {
-        return refusal(params, fetch).has_value();
+    bool rejects(const FetchParams& params, const PartitionFetch& fetch) const {
+        return rejection(params, fetch).has_value();
     }
     /// Returns the end of the records that are visible with that isolation.
     Offset visible_end(log::FetchIsolation isolation) const;
@@ -222,7 +222,7 @@ public:
     void maybe_advance_high_watermark(sim::WallInstant now);
     /// Proposes an ISR without the followers that lag for too long.
     void maybe_shrink_isr(sim::WallInstant now);
-    Resend on_isr_response(const IsrResponse& answer, sim::WallInstant now);
+    Resend on_isr_response(const IsrResponse& response, sim::WallInstant now);
 
 private:
     struct Following {};
@@ -237,21 +237,21 @@ private:
                           sim::WallInstant now);
 
     // Producing.
-    std::optional<wire::ErrorCode> refusal_to_append(Acks acks) const;
+    std::optional<wire::ErrorCode> rejection_to_append(RequiredAcks acks) const;
     wire::ErrorCode fail_to_commit(const Appended& appended, wire::ErrorCode error) const;
 
     // Fetching.
-    std::optional<wire::ErrorCode> refusal(const FetchParams& params,
-                                           const PartitionFetch& fetch) const;
+    std::optional<wire::ErrorCode> rejection(const FetchParams& params,
+                                             const PartitionFetch& fetch) const;
     bool is_stale(const FollowerIdentity& follower) const;
-    std::optional<wire::ErrorCode> refusal_by_epoch(
+    std::optional<wire::ErrorCode> rejection_by_epoch(
         std::optional<LeaderEpoch> current_leader_epoch) const;
     void emit_served(const PartitionFetch& fetch, const log::FetchData& data) const;
     Result<std::optional<log::EpochEnd>> divergence(const PartitionFetch& fetch) const;
     void on_follower_fetch(BrokerId follower, const FollowerFetch& fetch);
 
     // Offsets.
-    bool may_answer(const OffsetQuery& query) const;
+    bool may_respond(const OffsetQuery& query) const;
 
     // Following.
     bool follows_in(LeaderEpoch epoch) const;
@@ -267,12 +267,12 @@ private:
     void wake_all();
 
     template <class F>
-    void emit(const F& fact, sim::Changed changed, Offset begin, Offset end) const;
+    void emit(const F& event, sim::Changed changed, Offset begin, Offset end) const;
 
     const TopicPartition partition_;
     const Uuid topic_id_;
     const PartitionContext context_;
-    const std::string topic_id_text_;  // For facts.
+    const std::string topic_id_text_;  // For events.
     const sim::NameId name_;
 
     std::variant<std::monostate, LeaderState, Following> role_;
@@ -294,14 +294,14 @@ private:
     IdleWatchList idle_;
 };
 
-/// Emits a fact about the records [begin, end) of the partition and its leader epoch.
+/// Emits an event about the records [begin, end) of the partition and its leader epoch.
 template <class F>
-void Partition::emit(const F& fact, sim::Changed changed, Offset begin, Offset end) const {
+void Partition::emit(const F& event, sim::Changed changed, Offset begin, Offset end) const {
     const std::int64_t epoch = leader_epoch_ ? leader_epoch_->value() : 0;
     context_.incarnation.emit(
-        fact, {.changed = changed,
-               .subjects = {sim::Subject{"records", name_, begin.value(), end.value()},
-                            sim::Subject{"leader_epoch", name_, epoch, epoch + 1}}});
+        event, {.changed = changed,
+                .subjects = {sim::Subject{"records", name_, begin.value(), end.value()},
+                             sim::Subject{"leader_epoch", name_, epoch, epoch + 1}}});
 }
 
 }  // namespace assize::model::replication

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "model/delay.h"
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
@@ -27,7 +27,7 @@ FetchedPartition Partition::fetch(sim::Fiber& fiber, const FetchParams& params,
                                   const PartitionFetch& fetch, std::int32_t max_bytes,
                                   log::MinOneMessage min_one_message) {
     if (becoming_leader_.locked() && !context_.config.refuses_early_fetches &&
-        refusal(params, fetch)) {
+        rejection(params, fetch)) {
         const auto has_waited = becoming_leader_.lock(fiber);
     }
     FetchedPartition found = read(fiber, params, fetch, max_bytes, min_one_message);
@@ -44,7 +44,7 @@ FetchedPartition Partition::fetch(sim::Fiber& fiber, const FetchParams& params,
 FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
                                  const PartitionFetch& fetch, std::int32_t max_bytes,
                                  log::MinOneMessage min_one_message) {
-    if (const auto error = refusal(params, fetch)) return {.error = *error};
+    if (const auto error = rejection(params, fetch)) return {.error = *error};
     FetchedPartition found{.error = ErrorCode::kNone,
                            .high_watermark = log_->high_watermark(),
                            .last_stable_offset = log_->last_stable_offset(),
@@ -75,7 +75,7 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
                                   .seems_stable = seems_stable});
     if (!data) return {.error = data.error()};
     // The role may have changed during the read.
-    if (const auto error = refusal(params, fetch)) return {.error = *error};
+    if (const auto error = rejection(params, fetch)) return {.error = *error};
     if (role() == Role::kFollower) emit_served(fetch, *data);
     return {.error = ErrorCode::kNone,
             .high_watermark = data->high_watermark,
@@ -119,10 +119,10 @@ void Partition::emit_served(const PartitionFetch& fetch, const log::FetchData& d
          sim::Changed::kNo, fetch.fetch_offset, end);
 }
 
-std::optional<ErrorCode> Partition::refusal(const FetchParams& params,
-                                            const PartitionFetch& fetch) const {
+std::optional<ErrorCode> Partition::rejection(const FetchParams& params,
+                                              const PartitionFetch& fetch) const {
     if (stopped_) return *stopped_;
-    if (const auto error = refusal_by_epoch(fetch.current_leader_epoch)) return error;
+    if (const auto error = rejection_by_epoch(fetch.current_leader_epoch)) return error;
     const LeaderState* leader = leader_state();
     if (!leader) {
         const bool may_follow = !params.follower && params.client_rack;
@@ -147,7 +147,7 @@ bool Partition::is_stale(const FollowerIdentity& follower) const {
     return context_.eligibility.epoch_of(follower.broker) > *follower.epoch;
 }
 
-std::optional<ErrorCode> Partition::refusal_by_epoch(
+std::optional<ErrorCode> Partition::rejection_by_epoch(
     std::optional<LeaderEpoch> current_leader_epoch) const {
     if (!current_leader_epoch || !leader_epoch_) return std::nullopt;
     if (serves_old_epoch(context_.config, current_leader_epoch, leader_epoch_)) {
@@ -179,7 +179,7 @@ bool Partition::is_idle(const FetchParams& params, const PartitionFetch& fetch,
     const Offset end = log_->log_end_offset();
     // The stable offset and the high watermark are then at the end too, and cannot move.
     if (fetch.fetch_offset != end || found.last_stable_offset != end) return false;
-    if (found.log_start != log_->log_start_offset() || refuses(params, fetch)) return false;
+    if (found.log_start != log_->log_start_offset() || rejects(params, fetch)) return false;
     if (const auto diverging = divergence(fetch); !diverging || *diverging) return false;
     if (!params.follower) return true;
     const RemoteReplica& remote = *leader->find(params.follower->broker);
@@ -228,10 +228,10 @@ void Partition::on_follower_fetch(BrokerId follower, const FollowerFetch& fetch)
 Partition::Result<std::optional<TimestampedOffset>> Partition::list_offset(
     sim::Fiber& fiber, const OffsetQuery& query) {
     if (stopped_) return sim::Failure(*stopped_);
-    if (const auto error = refusal_by_epoch(query.current_leader_epoch)) {
+    if (const auto error = rejection_by_epoch(query.current_leader_epoch)) {
         return sim::Failure(*error);
     }
-    if (!may_answer(query)) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
+    if (!may_respond(query)) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
 
     // A new leader's high watermark may be below the one that its predecessor returned to clients.
     const LeaderState* leader = leader_state();
@@ -247,7 +247,7 @@ Partition::Result<std::optional<TimestampedOffset>> Partition::list_offset(
     const auto log = log_;
     const auto found = log->fetch_offset_by_timestamp(fiber, query.timestamp_ms);
     if (stopped_) return sim::Failure(*stopped_);
-    if (!may_answer(query) || leader_epoch_ != epoch) {
+    if (!may_respond(query) || leader_epoch_ != epoch) {
         return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     }
     const bool is_earliest = query.timestamp_ms == log::kEarliestTimestamp ||
@@ -258,14 +258,14 @@ Partition::Result<std::optional<TimestampedOffset>> Partition::list_offset(
     return std::nullopt;
 }
 
-bool Partition::may_answer(const OffsetQuery& query) const {
+bool Partition::may_respond(const OffsetQuery& query) const {
     return is_leader() || (query.asked_of == QueryTarget::kAnyReplica && log_);
 }
 
 Partition::Result<std::optional<log::EpochEnd>> Partition::offset_for_leader_epoch(
     std::optional<LeaderEpoch> current_leader_epoch, LeaderEpoch epoch) const {
     if (stopped_) return sim::Failure(*stopped_);
-    if (const auto error = refusal_by_epoch(current_leader_epoch)) return sim::Failure(*error);
+    if (const auto error = rejection_by_epoch(current_leader_epoch)) return sim::Failure(*error);
     if (!is_leader()) return sim::Failure(ErrorCode::kNotLeaderOrFollower);
     return log_->end_offset_for(epoch);
 }

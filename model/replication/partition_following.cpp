@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/manager/log_manager.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug_list.h"

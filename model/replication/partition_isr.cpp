@@ -1,6 +1,6 @@
 #include <utility>
 
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
@@ -123,14 +123,14 @@ void Partition::submit_proposal(const RemoteReplica* joining) {
     context_.isr_proposals.submit(std::move(proposal));
 }
 
-Resend Partition::on_isr_response(const IsrResponse& answer, sim::WallInstant now) {
+Resend Partition::on_isr_response(const IsrResponse& response, sim::WallInstant now) {
     auto* leader = std::get_if<LeaderState>(&role_);
-    if (!leader || leader->epoch() != answer.proposed_in) return Resend::kNo;
+    if (!leader || leader->epoch() != response.proposed_in) return Resend::kNo;
     IsrState& isr = leader->isr();
     // The metadata with the result may have arrived before the response.
-    if (!isr.pending() || isr.partition_epoch() != answer.proposed_upon) return Resend::kNo;
+    if (!isr.pending() || isr.partition_epoch() != response.proposed_upon) return Resend::kNo;
 
-    switch (reaction_to(answer.error)) {
+    switch (reaction_to(response.error)) {
         case Reaction::kAskAgain: return Resend::kYes;
         case Reaction::kWaitForMetadata: return Resend::kNo;
         case Reaction::kRevert:
@@ -139,26 +139,27 @@ Resend Partition::on_isr_response(const IsrResponse& answer, sim::WallInstant no
                                    .leader_epoch = leader->epoch(),
                                    .partition_epoch = isr.partition_epoch(),
                                    .isr = isr.committed(),
-                                   .error = to_string(answer.error)},
+                                   .error = to_string(response.error)},
                  sim::Changed::kYes, log_->high_watermark(), log_->log_end_offset());
             isr.revert();
             maybe_advance_high_watermark(now);
             return Resend::kNo;
         case Reaction::kCommit: break;
     }
-    if (answer.leader_epoch != leader->epoch() || answer.partition_epoch < isr.partition_epoch()) {
+    if (response.leader_epoch != leader->epoch() ||
+        response.partition_epoch < isr.partition_epoch()) {
         return Resend::kNo;
     }
     emit(IsrCommitted{.broker = context_.broker,
                       .topic_id = topic_id_text_,
                       .leader_epoch = leader->epoch(),
-                      .partition_epoch = answer.partition_epoch,
-                      .isr = answer.isr,
+                      .partition_epoch = response.partition_epoch,
+                      .isr = response.isr,
                       .source = IsrSource::kAlterPartition},
          sim::Changed::kYes, log_->high_watermark(), log_->log_end_offset());
     end_idle();
-    isr.commit(answer.isr, answer.partition_epoch);
-    partition_epoch_ = answer.partition_epoch;
+    isr.commit(response.isr, response.partition_epoch);
+    partition_epoch_ = response.partition_epoch;
     maybe_advance_high_watermark(now);
     return Resend::kNo;
 }

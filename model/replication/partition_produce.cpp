@@ -1,5 +1,5 @@
 #include "model/delay.h"
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
@@ -18,10 +18,11 @@ std::int32_t count(const Brokers& brokers) {
 }  // namespace
 
 sim::Result<Partition::Appended, log::AppendError> Partition::append(
-    sim::Fiber& fiber, std::span<const std::byte> records, Acks acks, log::AppendOrigin origin,
-    const log::TransactionContext& terms, const log::OnWritten& on_written) {
+    sim::Fiber& fiber, std::span<const std::byte> records, RequiredAcks acks,
+    log::AppendOrigin origin, const log::TransactionContext& terms,
+    const log::OnWritten& on_written) {
     const auto turn = turn_.lock(fiber);
-    if (const auto error = refusal_to_append(acks)) return sim::Failure(log::AppendError(*error));
+    if (const auto error = rejection_to_append(acks)) return sim::Failure(log::AppendError(*error));
     end_idle();
     const LeaderEpoch epoch = std::get<LeaderState>(role_).epoch();
     const auto info = TRY(log_->append_as_leader(fiber, records, epoch, origin, terms, on_written));
@@ -40,11 +41,11 @@ Partition::Result<std::optional<log::VerificationGuard>> Partition::start_verifi
     return log->start_verification(fiber, start);
 }
 
-std::optional<ErrorCode> Partition::refusal_to_append(Acks acks) const {
+std::optional<ErrorCode> Partition::rejection_to_append(RequiredAcks acks) const {
     if (stopped_) return *stopped_;
     const LeaderState* leader = leader_state();
     if (!leader) return ErrorCode::kNotLeaderOrFollower;
-    if (acks != Acks::kAll) return std::nullopt;
+    if (acks != RequiredAcks::kAll) return std::nullopt;
     const std::int32_t in_sync = count(leader->isr().committed());
     const std::int32_t min_isr = leader->effective_min_isr(min_insync_replicas_);
     if (in_sync >= min_isr) return std::nullopt;

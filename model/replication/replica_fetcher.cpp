@@ -6,7 +6,7 @@
 #include <iterator>
 
 #include "model/delay.h"
-#include "model/facts/replication.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "model/replication/follower_truncation.h"
 #include "model/wire/messages/list_offsets.h"
@@ -114,12 +114,12 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
     if (!session_.on_response(*response)) return;
     delay_at(fiber, DelayPoint::kFetcherAppend);
     for (auto& topic : response->responses) {
-        for (ResponsePartition& answer : topic.partitions) {
-            const auto found = following_.find({topic.topic_id, answer.partition_index});
+        for (ResponsePartition& reply : topic.partitions) {
+            const auto found = following_.find({topic.topic_id, reply.partition_index});
             if (found == following_.end() || !found->second.fetch_offset) continue;
             const Following& each = found->second;
             changed_.insert(found->first);
-            take(fiber, {each.partition, each.epoch, *each.fetch_offset}, answer);
+            take(fiber, {each.partition, each.epoch, *each.fetch_offset}, reply);
         }
     }
 }
@@ -175,43 +175,43 @@ bool ReplicaFetcher::still_follows(const Asked& asked) const {
     return found && found->partition == asked.partition && found->epoch == asked.epoch;
 }
 
-void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {
+void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& response) {
     // The log may have changed since the request was sent.
     if (asked.partition->log()->log_end_offset() != asked.fetch_offset) return;
-    switch (answer.error_code) {
+    switch (response.error_code) {
         case ErrorCode::kNone:
-            if (answer.diverging_epoch.epoch >= 0) {
-                return truncate_to_divergence(fiber, asked, answer);
+            if (response.diverging_epoch.epoch >= 0) {
+                return truncate_to_divergence(fiber, asked, response);
             }
-            return take_records(fiber, asked, answer);
+            return take_records(fiber, asked, response);
         case ErrorCode::kOffsetOutOfRange: return handle_out_of_range(fiber, asked);
         // The leader has a later epoch, which newer metadata will have. Until then, fetches would
         // fail.
-        case ErrorCode::kFencedLeaderEpoch: return give_up(asked, answer.error_code);
+        case ErrorCode::kFencedLeaderEpoch: return give_up(asked, response.error_code);
         default: return delay(fiber, asked);
     }
 }
 
 void ReplicaFetcher::take_records(sim::Fiber& fiber, const Asked& asked,
-                                  ResponsePartition& answer) {
-    const auto bytes = static_cast<std::int64_t>(answer.records ? answer.records->size() : 0);
+                                  ResponsePartition& response) {
+    const auto bytes = static_cast<std::int64_t>(response.records ? response.records->size() : 0);
     const auto taken = asked.partition->append_as_follower(
         fiber, {.epoch = asked.epoch,
-                .records = answer.records ? std::move(*answer.records) : wire::Bytes(),
-                .high_watermark = Offset(answer.high_watermark),
-                .log_start = Offset(answer.log_start_offset)});
+                .records = response.records ? std::move(*response.records) : wire::Bytes(),
+                .high_watermark = Offset(response.high_watermark),
+                .log_start = Offset(response.log_start_offset)});
     if (!taken) return after_failure(fiber, asked, taken.error());
     if (bytes > 0) options_.throttle.record(asked.partition->partition(), fiber.now(), bytes);
     const auto following = following_.find(key_of(*asked.partition));
     if (following == following_.end()) return;
     following->second.is_caught_up =
-        asked.partition->log()->log_end_offset() >= Offset(answer.high_watermark);
+        asked.partition->log()->log_end_offset() >= Offset(response.high_watermark);
 }
 
 void ReplicaFetcher::truncate_to_divergence(sim::Fiber& fiber, const Asked& asked,
-                                            const ResponsePartition& answer) {
+                                            const ResponsePartition& response) {
     const log::PartitionLog& log = *asked.partition->log();
-    const auto& diverging = answer.diverging_epoch;
+    const auto& diverging = response.diverging_epoch;
     const auto leaders = log::EpochEnd{LeaderEpoch(diverging.epoch), Offset(diverging.end_offset)};
     const Truncation truncation = truncation_for(leaders, log.leader_epoch_cache(),
                                                  {.start = log.log_start_offset(),

@@ -85,10 +85,10 @@ private:
     std::optional<FollowerSession::Asked> ask_for(Following& following, sim::MonotonicInstant now);
     wire::FetchRequest request_for(const FollowerSession::Changes& changes);
 
-    void take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
-    void take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer);
+    void take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& response);
+    void take_records(sim::Fiber& fiber, const Asked& asked, ResponsePartition& response);
     void truncate_to_divergence(sim::Fiber& fiber, const Asked& asked,
-                                const ResponsePartition& answer);
+                                const ResponsePartition& response);
     void handle_out_of_range(sim::Fiber& fiber, const Asked& asked);
     std::optional<Offset> ask_offset(sim::Fiber& fiber, const Asked& asked,
                                      std::int64_t timestamp_ms);

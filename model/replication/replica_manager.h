@@ -40,12 +40,12 @@ struct PartitionAppend {
     wire::Bytes records;
     log::TransactionContext terms = {};
     /// The error to return without appending, if the transaction does not include the partition.
-    wire::ErrorCode refusal = wire::ErrorCode::kNone;
+    wire::ErrorCode rejection = wire::ErrorCode::kNone;
 };
 
 struct AppendOptions {
-    Acks acks;
-    sim::Deadline deadline;  // Of the wait for Acks::kAll.
+    RequiredAcks acks;
+    sim::Deadline deadline;  // Of the wait for RequiredAcks::kAll.
     log::AppendOrigin origin = log::AppendOrigin::kClient;
 };
 
@@ -141,7 +141,7 @@ public:
     /// Returns all leaders and followers, by topic and partition.
     std::vector<std::shared_ptr<Partition>> partitions() const;
 
-    /// Appends to each partition, and for Acks::kAll waits until each append is committed.
+    /// Appends to each partition, and for RequiredAcks::kAll waits until each append is committed.
     /// The results are in the order of `appends`.
     std::vector<AppendedPartition> append(sim::Fiber& fiber,
                                           const std::vector<PartitionAppend>& appends,

@@ -18,8 +18,8 @@ namespace {
 
 /// Returns true if the response to a rejected append has the log start offset. Kafka omits it for
 /// the errors that it expects.
-bool has_log_start(ErrorCode refusal) {
-    switch (refusal) {
+bool has_log_start(ErrorCode rejection) {
+    switch (rejection) {
         case ErrorCode::kUnknownTopicOrPartition:
         case ErrorCode::kNotLeaderOrFollower:
         case ErrorCode::kMessageTooLarge:
@@ -30,12 +30,12 @@ bool has_log_start(ErrorCode refusal) {
     }
 }
 
-AppendedPartition refused_append(const Partition& partition, const log::AppendError& error) {
-    AppendedPartition refused{.error = error.code, .invalid_records = error.invalid_records};
+AppendedPartition rejected_append(const Partition& partition, const log::AppendError& error) {
+    AppendedPartition rejected{.error = error.code, .invalid_records = error.invalid_records};
     if (has_log_start(error.code) && partition.is_leader()) {
-        refused.log_start = partition.log()->log_start_offset();
+        rejected.log_start = partition.log()->log_start_offset();
     }
-    return refused;
+    return rejected;
 }
 
 }  // namespace
@@ -52,8 +52,8 @@ std::vector<AppendedPartition> ReplicaManager::append(sim::Fiber& fiber,
     std::vector<Waiting> waiting;
     results.reserve(appends.size());
     for (const PartitionAppend& append : appends) {
-        if (append.refusal != ErrorCode::kNone) {
-            results.push_back({.error = append.refusal});
+        if (append.rejection != ErrorCode::kNone) {
+            results.push_back({.error = append.rejection});
             continue;
         }
         auto partition = find(append.topic, append.partition);
@@ -65,14 +65,14 @@ std::vector<AppendedPartition> ReplicaManager::append(sim::Fiber& fiber,
             (*partition)
                 ->append(fiber, append.records.span(), options.acks, options.origin, append.terms);
         if (!appended) {
-            results.push_back(refused_append(**partition, appended.error()));
+            results.push_back(rejected_append(**partition, appended.error()));
             continue;
         }
         results.push_back({.error = ErrorCode::kNone,
                            .base_offset = appended->info.first_offset,
                            .log_append_time_ms = appended->info.log_append_time_ms,
                            .log_start = appended->info.log_start_offset});
-        if (options.acks == Acks::kAll) {
+        if (options.acks == RequiredAcks::kAll) {
             waiting.push_back({results.size() - 1, *std::move(partition), *appended});
         }
     }
@@ -105,9 +105,9 @@ struct ReplicaManager::PendingFetch {
     /// Returns the limits of the next read, given the results so far.
     Limit limit(const FetchSet::Entry& entry) const {
         // As in Kafka, a negative max_bytes is an error of the first partition alone.
-        const bool is_refused = params.max_bytes < 0 && set.active().begin()->second == &entry;
+        const bool is_rejected = params.max_bytes < 0 && set.active().begin()->second == &entry;
         const std::int64_t left =
-            is_refused ? -1 : std::max<std::int64_t>(params.max_bytes - bytes, 0);
+            is_rejected ? -1 : std::max<std::int64_t>(params.max_bytes - bytes, 0);
         return {static_cast<std::int32_t>(std::min<std::int64_t>(left, entry.fetch.max_bytes)),
                 bytes == 0 ? log::MinOneMessage::kYes : log::MinOneMessage::kNo};
     }
@@ -123,7 +123,7 @@ struct ReplicaManager::PendingFetch {
         set.watch(entry);
         // New records or a role change may have come while other partitions were read.
         const bool moved = entry.replica->visible_end(params.isolation) > entry.watch->beyond();
-        if (moved || entry.replica->refuses(params, entry.fetch)) entry.watch->wake();
+        if (moved || entry.replica->rejects(params, entry.fetch)) entry.watch->wake();
     }
 };
 
@@ -156,7 +156,7 @@ void ReplicaManager::wait_for_more(sim::Fiber& fiber, PendingFetch& fetch) {
 
 bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
     const FetchParams& params = fetch.params;
-    bool answer_at_once = params.max_wait <= sim::Duration::zero();
+    bool respond_at_once = params.max_wait <= sim::Duration::zero();
     bool knows_any = fetch.set.has_idle();
     for (const auto& [rank, active] : fetch.set.active()) {
         FetchSet::Entry& entry = *active;
@@ -167,11 +167,11 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
         entry.read_from = entry.replica;
         if (!entry.replica) {
             FetchedPartition& found = entry.found;
-            found.is_known = entry.refusal == ErrorCode::kNone &&
+            found.is_known = entry.rejection == ErrorCode::kNone &&
                              found.error != ErrorCode::kUnknownTopicOrPartition &&
                              found.error != ErrorCode::kUnknownTopicId;
             // An unknown partition does not end the wait for the others.
-            answer_at_once |= found.is_known;
+            respond_at_once |= found.is_known;
             knows_any |= found.is_known;
             continue;
         }
@@ -182,15 +182,15 @@ bool ReplicaManager::fetch_all(sim::Fiber& fiber, PendingFetch& fetch) {
         if (!preferred && !holds_back(fiber, replica, params)) limit = fetch.limit(entry);
         auto found = replica.fetch(fiber, params, entry.fetch, limit.bytes, limit.min_one_message);
         if (found.error == ErrorCode::kNone) found.preferred_read_replica = preferred;
-        answer_at_once |= fetch.take(entry, std::move(found));
+        respond_at_once |= fetch.take(entry, std::move(found));
     }
     fetch.set.pass(std::numeric_limits<std::size_t>::max(), fiber.wall_time());
-    return answer_at_once || !knows_any || fetch.bytes >= params.min_bytes;
+    return respond_at_once || !knows_any || fetch.bytes >= params.min_bytes;
 }
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     const FetchSet::Entry& asked, TopicsNamed named) const {
-    if (asked.refusal != ErrorCode::kNone) return sim::Failure(asked.refusal);
+    if (asked.rejection != ErrorCode::kNone) return sim::Failure(asked.rejection);
     if (named == TopicsNamed::kByName) return find(asked.name, asked.key.partition);
     auto found = find(asked.key.topic_id, asked.key.partition);
     if (found || found.error() != ErrorCode::kUnknownTopicId || asked.name.empty()) return found;
@@ -202,14 +202,14 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
 
 bool ReplicaManager::fetch_again(sim::Fiber& fiber, PendingFetch& fetch,
                                  const std::vector<std::size_t>& woken) {
-    bool answer_at_once = false;
+    bool respond_at_once = false;
     for (const std::size_t rank : woken) {
         FetchSet::Entry& entry = *fetch.set.active().at(rank);
         fetch.bytes -= std::exchange(entry.found.size_read, 0);
         entry.found.records = {};
-        answer_at_once |= fetch.take(entry, read_again(fiber, fetch, entry));
+        respond_at_once |= fetch.take(entry, read_again(fiber, fetch, entry));
     }
-    return answer_at_once || fetch.bytes >= fetch.params.min_bytes;
+    return respond_at_once || fetch.bytes >= fetch.params.min_bytes;
 }
 
 void ReplicaManager::fetch_final_read(sim::Fiber& fiber, PendingFetch& fetch) {

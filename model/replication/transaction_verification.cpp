@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "model/delay.h"
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "model/log/producer_rules.h"
 #include "model/replication/topic_log_config.h"
 #include "sim/simulation.h"

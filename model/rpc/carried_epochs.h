@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "model/facts/guard_values.h"
+#include "model/events/guard_values.h"
 #include "model/wire/frame.h"
 #include "model/wire/reader.h"
 

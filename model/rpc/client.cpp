@@ -1,6 +1,6 @@
 #include "model/rpc/client.h"
 
-#include "model/facts/rpc.h"
+#include "model/events/rpc.h"
 #include "model/rpc/backoff.h"
 #include "sim/network/network.h"
 #include "sim/process.h"

@@ -49,7 +49,7 @@ struct ClientOptions {
     config::Release release = config::Release::k4_4;
     config::ClientSecurity security = {};
     /// Called for each kAuthenticationFailed, if not null. It must not wait.
-    std::function<void()> on_refused_login = nullptr;
+    std::function<void()> on_rejected_login = nullptr;
 };
 
 /// The response to a request that was sent. If this is destroyed, the response is ignored; the
@@ -83,8 +83,8 @@ public:
                                         sim::Deadline deadline = sim::Deadline::never()) {
         if (!link_->wait(fiber, ticket_, deadline)) link_->time_out(fiber, ticket_);
         const std::shared_ptr<Link> link = std::move(link_);
-        auto answer = TRY(link->take(ticket_));
-        wire::Reader reader(answer);
+        auto reply = TRY(link->take(ticket_));
+        wire::Reader reader(reply);
         const auto header = wire::decode_response_header(reader, Request::kApiKey, version_);
         if (header) {
             auto response = wire::decode<Response>(reader, version_);
@@ -93,7 +93,7 @@ public:
                 return std::move(*response);
             }
         }
-        link->refuse(fiber, hex_of_first(answer.span()));
+        link->reject(fiber, hex_of_first(reply.span()));
         return sim::Failure(RpcError::kBadResponse);
     }
 
@@ -239,7 +239,7 @@ private:
                                         sim::Deadline deadline);
     sim::Result<void, RpcError> log_in(sim::Fiber& fiber, std::shared_ptr<Link> link,
                                        sim::Deadline deadline);
-    RpcError on_refused_login(sim::Fiber& fiber, std::string_view error) const;
+    RpcError on_rejected_login(sim::Fiber& fiber, std::string_view error) const;
     void drop_ended_link(sim::Fiber& fiber);
     void on_disconnected(sim::Fiber& fiber, sim::MonotonicInstant at);
     sim::Random& random(sim::Fiber& fiber);

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "model/config/value.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/rpc/client.h"
 #include "model/rpc/tls.h"
 #include "model/security/jaas.h"
@@ -32,7 +32,7 @@ public:
     sim::Result<sim::Duration, RpcError> run(sim::Fiber& fiber) {
         const auto mechanism = security::mechanism_named(settings_.sasl_mechanism);
         auto jaas = security::Jaas::parse(settings_.sasl_jaas_config.value_or(""));
-        if (!mechanism || !jaas) return refused(fiber);
+        if (!mechanism || !jaas) return rejected(fiber);
         user_ = jaas->options["username"];
         const bool is_replaced = settings_.credentials && settings_.credentials->password;
         password_ = is_replaced ? *settings_.credentials->password : jaas->options["password"];
@@ -66,7 +66,7 @@ private:
         const auto count = config::read_number(scram_attribute(text, 'i').value_or("")).value_or(0);
         if (!both_nonces.starts_with(nonce) || !salt || count < security::kScramIterationsMin ||
             count > security::kScramIterationsMax) {
-            return refused(fiber);
+            return rejected(fiber);
         }
         const auto iterations = static_cast<std::int32_t>(count);
         const std::string salted = salted_password(mechanism, password_, *salt, iterations);
@@ -81,7 +81,7 @@ private:
         if (!verdict) return verdict;
         const std::string signature = server_signature(mechanism, credential, signed_text);
         if (scram_attribute(verdict->text(), 'v') != security::to_base64(signature)) {
-            return refused(fiber);
+            return rejected(fiber);
         }
         return verdict;
     }
@@ -91,10 +91,10 @@ private:
         if (settings_.sends_bare_tokens) {
             return link_->exchange_bare(fiber, request.auth_bytes, deadline_);
         }
-        const auto answer = TRY(call(fiber, request, request.kVersionMax));
+        const auto response = TRY(call(fiber, request, request.kVersionMax));
         lifetime_ = sim::Duration::milliseconds(
-            std::clamp<std::int64_t>(answer.session_lifetime_ms, 0, kLifetimeMsMax));
-        return answer.auth_bytes;
+            std::clamp<std::int64_t>(response.session_lifetime_ms, 0, kLifetimeMsMax));
+        return response.auth_bytes;
     }
 
     template <class Request>
@@ -102,15 +102,15 @@ private:
                                                            const Request& request,
                                                            std::int16_t version) {
         auto pending = TRY(client_.send_on(fiber, link_, request, version, deadline_));
-        auto answer = pending.get(fiber, deadline_);
-        if (!answer || answer->error_code == wire::ErrorCode::kNone) return answer;
-        return refused(fiber, answer->error_code);
+        auto response = pending.get(fiber, deadline_);
+        if (!response || response->error_code == wire::ErrorCode::kNone) return response;
+        return rejected(fiber, response->error_code);
     }
 
-    tl::unexpected<RpcError> refused(
+    tl::unexpected<RpcError> rejected(
         sim::Fiber& fiber, wire::ErrorCode error = wire::ErrorCode::kSaslAuthenticationFailed) {
         link_->fail(RpcError::kDisconnected, fiber.now());
-        return sim::Failure(client_.on_refused_login(fiber, to_string(error)));
+        return sim::Failure(client_.on_rejected_login(fiber, to_string(error)));
     }
 
     void emit_offer(sim::Fiber& fiber, std::string_view credential) const {
@@ -142,8 +142,8 @@ sim::Result<void, RpcError> Client::encrypt(sim::Fiber& fiber, sim::Connection& 
     }
     const auto done = tls_connect(fiber, connection, tls, deadline);
     if (done) return {};
-    if (done.error().is_refusal()) {
-        return sim::Failure(on_refused_login(fiber, "SSL_AUTHENTICATION_FAILED"));
+    if (done.error().is_rejection()) {
+        return sim::Failure(on_rejected_login(fiber, "SSL_AUTHENTICATION_FAILED"));
     }
     const bool is_late = done.error().error == TlsError::kTimedOut;
     return sim::Failure(is_late ? RpcError::kTimedOut : RpcError::kDisconnected);
@@ -159,9 +159,9 @@ sim::Result<void, RpcError> Client::log_in(sim::Fiber& fiber, std::shared_ptr<Li
     return {};
 }
 
-RpcError Client::on_refused_login(sim::Fiber& fiber, std::string_view error) const {
-    fiber.incarnation().emit(ClientRefused{error}, {.changed = sim::Changed::kYes});
-    if (options_.on_refused_login) options_.on_refused_login();
+RpcError Client::on_rejected_login(sim::Fiber& fiber, std::string_view error) const {
+    fiber.incarnation().emit(ClientRejected{error}, {.changed = sim::Changed::kYes});
+    if (options_.on_rejected_login) options_.on_rejected_login();
     return RpcError::kAuthenticationFailed;
 }
 

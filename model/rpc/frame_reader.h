@@ -35,7 +35,7 @@ public:
     sim::Result<wire::Bytes, FrameError> next(sim::Fiber& fiber, sim::Connection& connection,
                                               sim::Deadline deadline);
 
-    /// Returns the first received bytes that are not yet a complete frame, in hex, for facts.
+    /// Returns the first received bytes that are not yet a complete frame, in hex, for events.
     std::string first_bytes() const;
 
 private:

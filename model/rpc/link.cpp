@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/facts/rpc.h"
-#include "model/facts/security.h"
-#include "model/rpc/message_facts.h"
+#include "model/events/rpc.h"
+#include "model/events/security.h"
+#include "model/rpc/message_events.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
 #include "sim/invariant.h"
@@ -75,16 +75,16 @@ bool Link::wait(sim::Fiber& fiber, Ticket ticket, sim::Deadline deadline) {
 
 sim::Result<wire::Bytes, RpcError> Link::take(Ticket ticket) {
     INVARIANT(settled(ticket), "an answer is taken that has not come");
-    std::optional<wire::Bytes> answer = std::exchange(slot(ticket).answer, std::nullopt);
+    std::optional<wire::Bytes> response = std::exchange(slot(ticket).response, std::nullopt);
     slot(ticket).used_up = true;
     drop_used_up();
-    if (answer) return std::move(*answer);
+    if (response) return std::move(*response);
     return sim::Failure(*broken_);
 }
 
 void Link::abandon(Ticket ticket) {
     slot(ticket).used_up = true;
-    slot(ticket).answer.reset();
+    slot(ticket).response.reset();
     drop_used_up();
 }
 
@@ -108,11 +108,11 @@ void Link::receive_until_settled(sim::Fiber& fiber, Ticket ticket, sim::Deadline
 bool Link::receive_one(sim::Fiber& fiber, sim::Deadline deadline) {
     auto frame = reader_.next(fiber, connection_, deadline);
     if (frame) {
-        on_answer(fiber, std::move(*frame));
+        on_response(fiber, std::move(*frame));
     } else if (frame.error() == FrameError::kTimedOut) {
         return false;
     } else if (frame.error() == FrameError::kBadSize) {
-        refuse(fiber, reader_.first_bytes());
+        reject(fiber, reader_.first_bytes());
     } else {
         if (!broken_ && in_flight() > 0) emit_wait(fiber, slot(unanswered_), false);
         fail(RpcError::kDisconnected, fiber.now());
@@ -120,25 +120,25 @@ bool Link::receive_one(sim::Fiber& fiber, sim::Deadline deadline) {
     return true;
 }
 
-void Link::on_answer(sim::Fiber& fiber, wire::Bytes frame) {
+void Link::on_response(sim::Fiber& fiber, wire::Bytes frame) {
     if (broken_) return;
     const bool expected =
         unanswered_ < first_ + slots_.size() && frame.size() >= 4 &&
         wire::load_big_endian<std::int32_t>(frame.data()) == slot(unanswered_).correlation_id;
-    if (!expected) return refuse(fiber, hex_of_first(frame.span()));
-    Slot& answered = slot(unanswered_);
+    if (!expected) return reject(fiber, hex_of_first(frame.span()));
+    Slot& responded = slot(unanswered_);
     unanswered_ += 1;
-    emit_wait(fiber, answered, false);
+    emit_wait(fiber, responded, false);
     emit_received(fiber.incarnation(),
-                  {.api = answered.api,
+                  {.api = responded.api,
                    .side = MessageSide::kResponse,
                    .peer = connection_.remote().host,
-                   .correlation_id = answered.correlation_id,
+                   .correlation_id = responded.correlation_id,
                    .bytes = wire::kFramePrefixSize + frame.size()},
                   connection_.last_received());
-    if (answered.used_up) return drop_used_up();
-    answered.answer = std::move(frame);
-    answered.waiters.wake_all();
+    if (responded.used_up) return drop_used_up();
+    responded.response = std::move(frame);
+    responded.waiters.wake_all();
 }
 
 // Called when a fiber stops receiving for all, also if it is killed. Wakes the fiber with the next
@@ -168,7 +168,7 @@ void Link::fail(RpcError error, std::optional<sim::MonotonicInstant> at) {
 
 void Link::emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const {
     if (is_logging_in_ && error == wire::ErrorCode::kSaslAuthenticationFailed) return;
-    fiber.incarnation().emit(ClientRefused{to_string(error)}, {.changed = sim::Changed::kYes});
+    fiber.incarnation().emit(ClientRejected{to_string(error)}, {.changed = sim::Changed::kYes});
 }
 
 void Link::emit_wait(sim::Fiber& fiber, const Slot& awaited, bool timed_out) const {
@@ -188,10 +188,10 @@ void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
     fail(RpcError::kTimedOut, fiber.now());
 }
 
-void Link::refuse(sim::Fiber& fiber, std::string first_bytes) {
+void Link::reject(sim::Fiber& fiber, std::string first_bytes) {
     const sim::Address peer = connection_.remote();
     if (is_logging_in_) first_bytes.clear();
-    fiber.incarnation().emit(ResponseRefused{peer.host, peer.port, std::move(first_bytes)},
+    fiber.incarnation().emit(ResponseRejected{peer.host, peer.port, std::move(first_bytes)},
                              {.changed = sim::Changed::kYes});
     fail(RpcError::kBadResponse, fiber.now());
 }

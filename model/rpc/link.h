@@ -51,7 +51,7 @@ public:
 
     sim::Address local() const { return connection_.local(); }
 
-    /// During a login, facts do not have the first bytes of invalid frames.
+    /// During a login, events do not have the first bytes of invalid frames.
     bool is_logging_in() const { return is_logging_in_; }
     void set_logging_in(bool value) { is_logging_in_ = value; }
     /// Sends a SASL token without a request header, and returns the server's token.
@@ -86,11 +86,11 @@ public:
     /// Closes the connection: unanswered requests fail. `at` is the current time, if the caller
     /// knows it.
     void fail(RpcError error, std::optional<sim::MonotonicInstant> at);
-    /// Emits a fact about the request that timed out, and calls fail().
+    /// Emits an event about the request that timed out, and calls fail().
     void time_out(sim::Fiber& fiber, Ticket ticket);
-    /// Emits a fact about an invalid response, and calls fail().
-    void refuse(sim::Fiber& fiber, std::string first_bytes);
-    /// Emits a fact about a response that denies access. A failed login emits its own.
+    /// Emits an event about an invalid response, and calls fail().
+    void reject(sim::Fiber& fiber, std::string first_bytes);
+    /// Emits an event about a response that denies access. A failed login emits its own.
     void emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const;
 
 private:
@@ -100,7 +100,7 @@ private:
         sim::MonotonicInstant sent;
         sim::Deadline deadline;
         bool used_up = false;
-        std::optional<wire::Bytes> answer = std::nullopt;
+        std::optional<wire::Bytes> response = std::nullopt;
         sim::kernel::WaitQueue waiters;
 
         Slot(wire::ApiKey asked, std::int32_t id, sim::MonotonicInstant now, sim::Deadline until)
@@ -111,7 +111,7 @@ private:
     const Slot& slot(Ticket ticket) const { return slots_[ticket - first_]; }
     void receive_until_settled(sim::Fiber& fiber, Ticket ticket, sim::Deadline deadline);
     bool receive_one(sim::Fiber& fiber, sim::Deadline deadline);
-    void on_answer(sim::Fiber& fiber, wire::Bytes frame);
+    void on_response(sim::Fiber& fiber, wire::Bytes frame);
     void emit_wait(sim::Fiber& fiber, const Slot& awaited, bool timed_out) const;
     void drop_used_up();
     void end_turn();

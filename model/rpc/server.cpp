@@ -2,7 +2,7 @@
 
 #include "model/rpc/carried_epochs.h"
 #include "model/rpc/frame_reader.h"
-#include "model/rpc/message_facts.h"
+#include "model/rpc/message_events.h"
 #include "model/rpc/server_channel.h"
 #include "model/rpc/tls.h"
 #include "model/wire/messages/api_versions.h"
@@ -83,27 +83,27 @@ void Server::serve_requests(sim::Fiber& fiber, sim::Connection& connection, Requ
         if (!frame) {
             if (frame.error() == FrameError::kBadSize) {
                 context.header = kNoHeader;
-                refuse(fiber, context, RefusalReason::kBadSize, frames.first_bytes());
+                reject(fiber, context, RejectionReason::kBadSize, frames.first_bytes());
             }
             return;
         }
         context.size_bytes = frame->size();
         wire::Reader reader(*frame);
-        HandlerResult answer = channel && channel->expects_bare_token()
-                                   ? channel->on_bare_token(fiber, frame->text())
-                                   : answer_to(fiber, context, reader, channel);
-        if (answer.refusal()) {
-            return refuse(fiber, context, *answer.refusal(), hex_of_first(frame->span()));
+        HandlerResult response = channel && channel->expects_bare_token()
+                                     ? channel->on_bare_token(fiber, frame->text())
+                                     : response_to(fiber, context, reader, channel);
+        if (response.rejection()) {
+            return reject(fiber, context, *response.rejection(), hex_of_first(frame->span()));
         }
-        if (!send(fiber, connection, context, answer)) return;
-        if (answer.muted() > sim::Duration::zero()) fiber.sleep(answer.muted());
+        if (!send(fiber, connection, context, response)) return;
+        if (response.muted() > sim::Duration::zero()) fiber.sleep(response.muted());
     }
 }
 
 // Returns true if the connection is still usable.
 bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
-                  HandlerResult& answer) const {
-    std::vector<std::byte> response = answer.take_frame();
+                  HandlerResult& reply) const {
+    std::vector<std::byte> response = reply.take_frame();
     const std::size_t bytes = response.size();
     if (const auto& secured = options_.security;
         secured && secured->compute && uses_tls(secured->listener.protocol)) {
@@ -112,17 +112,17 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     if (response.empty()) return true;
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, answer.error()),
+    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, reply.error()),
               *sent);
     return true;
 }
 
-HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
-                                ServerChannel* channel) const {
+HandlerResult Server::response_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
+                                  ServerChannel* channel) const {
     auto header = wire::decode_request_header(reader);
     if (!header) {
         context.header = kNoHeader;
-        return HandlerResult::close(RefusalReason::kBadHeader);
+        return HandlerResult::close(RejectionReason::kBadHeader);
     }
     context.header = std::move(*header);
     const std::size_t bytes = wire::kFramePrefixSize + context.size_bytes;
@@ -131,14 +131,14 @@ HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire
                           carried_epochs(context.header, reader)),
                   context.message);
     if (channel) {
-        if (auto answer = channel->on_request(fiber, reader)) return std::move(*answer);
+        if (auto response = channel->on_request(fiber, reader)) return std::move(*response);
     }
     const wire::ApiKey key = context.header.api_key;
     const ApiVersionRange* range = options_.apis.find(key);
-    if (!range) return HandlerResult::close(RefusalReason::kUnsupportedApi);
+    if (!range) return HandlerResult::close(RejectionReason::kUnsupportedApi);
     if (!options_.apis.offers(key, context.header.api_version)) {
         if (key == wire::ApiKey::kApiVersions) return unsupported_version_response(context);
-        return HandlerResult::close(RefusalReason::kUnsupportedVersion);
+        return HandlerResult::close(RejectionReason::kUnsupportedVersion);
     }
     if (channel) {
         const std::string principal = context.principal.text();
@@ -175,7 +175,7 @@ HandlerResult Server::unsupported_version_response(const RequestContext& context
                          response.error_code);
 }
 
-void Server::refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
+void Server::reject(sim::Fiber& fiber, const RequestContext& context, RejectionReason reason,
                     std::string first_bytes) const {
     // A frame that is out of place may be a token, with a password.
     if (context.header.api_key == wire::ApiKey::kSaslAuthenticate ||
@@ -183,12 +183,12 @@ void Server::refuse(sim::Fiber& fiber, const RequestContext& context, RefusalRea
         first_bytes.clear();
     }
     fiber.incarnation().emit(
-        RequestRefused{.peer = context.peer.host,
-                       .peer_port = context.peer.port,
-                       .reason = reason,
-                       .api_key = static_cast<std::int16_t>(context.header.api_key),
-                       .api_version = context.header.api_version,
-                       .first_bytes = std::move(first_bytes)},
+        RequestRejected{.peer = context.peer.host,
+                        .peer_port = context.peer.port,
+                        .reason = reason,
+                        .api_key = static_cast<std::int16_t>(context.header.api_key),
+                        .api_version = context.header.api_version,
+                        .first_bytes = std::move(first_bytes)},
         {.changed = sim::Changed::kYes, .message = context.message});
 }
 

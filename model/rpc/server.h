@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/rpc.h"
+#include "model/events/rpc.h"
 #include "model/rpc/api_versions.h"
 #include "model/security/certificate.h"
 #include "model/security/principal.h"
@@ -47,19 +47,19 @@ public:
     /// Result of a successful request without a response (acks=0).
     static HandlerResult none() { return HandlerResult(); }
     /// Closes the connection for this reason.
-    static HandlerResult close(RefusalReason why) {
-        HandlerResult answer;
-        answer.refusal_ = why;
-        return answer;
+    static HandlerResult close(RejectionReason why) {
+        HandlerResult response;
+        response.rejection_ = why;
+        return response;
     }
     /// Sends the encoded response, and mutes the connection for its throttle time.
     template <class Response>
     static HandlerResult with(const RequestContext& request, const Response& response) {
-        HandlerResult answer(wire::encode_response(request.header.correlation_id,
-                                                   request.header.api_version, response),
-                             first_error(response));
-        answer.mute_as(response);
-        return answer;
+        HandlerResult respond(wire::encode_response(request.header.correlation_id,
+                                                    request.header.api_version, response),
+                              first_error(response));
+        respond.mute_as(response);
+        return respond;
     }
 
     /// Makes the server read no request of the connection for the response's throttle time
@@ -72,7 +72,7 @@ public:
     }
     sim::Duration muted() const { return muted_; }
 
-    const std::optional<RefusalReason>& refusal() const { return refusal_; }
+    const std::optional<RejectionReason>& rejection() const { return rejection_; }
     std::vector<std::byte> take_frame() { return std::move(frame_); }
     wire::ErrorCode error() const { return error_; }
 
@@ -81,7 +81,7 @@ private:
 
     std::vector<std::byte> frame_;  // Empty: no response.
     wire::ErrorCode error_ = wire::ErrorCode::kNone;
-    std::optional<RefusalReason> refusal_;
+    std::optional<RejectionReason> rejection_;
     sim::Duration muted_ = sim::Duration::zero();
 };
 
@@ -122,7 +122,7 @@ struct ServerOptions {
 /// Listens on a port. A fiber for each connection reads a request, calls the handler, and sends the
 /// response before it reads the next request, like Kafka, which mutes the channel.
 ///
-/// Invalid and unsupported requests close their connection with a fact; other connections are not
+/// Invalid and unsupported requests close their connection with an event; other connections are not
 /// affected. ApiVersions is answered in any version. With security, a ServerChannel sees each
 /// frame first.
 class Server {
@@ -139,12 +139,12 @@ private:
     void serve_requests(sim::Fiber& fiber, sim::Connection& connection, RequestContext& context,
                         ServerChannel* channel) const;
     bool send(sim::Fiber& fiber, sim::Connection& connection, const RequestContext& context,
-              HandlerResult& answer) const;
-    HandlerResult answer_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
-                            ServerChannel* channel) const;
+              HandlerResult& response) const;
+    HandlerResult response_to(sim::Fiber& fiber, RequestContext& context, wire::Reader& reader,
+                              ServerChannel* channel) const;
     Handler intercepted_handler() const;
     HandlerResult unsupported_version_response(const RequestContext& context) const;
-    void refuse(sim::Fiber& fiber, const RequestContext& context, RefusalReason reason,
+    void reject(sim::Fiber& fiber, const RequestContext& context, RejectionReason reason,
                 std::string first_bytes) const;
 
     const ServerOptions options_;

@@ -56,7 +56,7 @@ bool ServerChannel::open(sim::Fiber& fiber, sim::Connection& connection) {
                                  .principal_mapping_rules = listener.principal_mapping_rules,
                                  .compute = security_.compute},
                                 login_deadline_);
-    if (!principal && principal.error().is_refusal()) fiber.sleep(listener.failure_delay);
+    if (!principal && principal.error().is_rejection()) fiber.sleep(listener.failure_delay);
     // With SASL, a certificate only admits the connection.
     if (principal && state_ == State::kLoggedIn) context_.principal = std::move(*principal);
     return principal.has_value();
@@ -109,7 +109,7 @@ std::optional<HandlerResult> ServerChannel::after_login(sim::Fiber& fiber, wire:
 HandlerResult ServerChannel::on_handshake(sim::Fiber& fiber, wire::Reader& body) {
     const std::int16_t version = context_.header.api_version;
     const auto request = wire::decode<wire::SaslHandshakeRequest>(body, version);
-    if (!request) return HandlerResult::close(RefusalReason::kBadBody);
+    if (!request) return HandlerResult::close(RejectionReason::kBadBody);
     wire::SaslHandshakeResponse response;
     for (const auto& [each, lifetime] : security_.listener.mechanisms) {
         response.mechanisms.emplace_back(to_string(each));
@@ -137,7 +137,7 @@ HandlerResult ServerChannel::on_handshake(sim::Fiber& fiber, wire::Reader& body)
 HandlerResult ServerChannel::on_authenticate(sim::Fiber& fiber, wire::Reader& body) {
     const auto request =
         wire::decode<wire::SaslAuthenticateRequest>(body, context_.header.api_version);
-    if (!request) return HandlerResult::close(RefusalReason::kBadBody);
+    if (!request) return HandlerResult::close(RejectionReason::kBadBody);
     wire::SaslAuthenticateResponse response;
     const auto token = evaluate(fiber, request->auth_bytes.text());
     if (token) {
@@ -156,17 +156,17 @@ HandlerResult ServerChannel::on_authenticate(sim::Fiber& fiber, wire::Reader& bo
 }
 
 HandlerResult ServerChannel::on_bare_token(sim::Fiber& fiber, std::string_view token) {
-    const auto answer = evaluate(fiber, token);
-    if (!answer) return HandlerResult::none();
+    const auto response = evaluate(fiber, token);
+    if (!response) return HandlerResult::none();
     if (security_.bug == PlantedBug::kBareLoginNeverExpires) expiry_.reset();
-    return HandlerResult(wire::encode_frame(*answer), wire::ErrorCode::kNone);
+    return HandlerResult(wire::encode_frame(*response), wire::ErrorCode::kNone);
 }
 
 std::optional<std::string> ServerChannel::evaluate(sim::Fiber& fiber, std::string_view token) {
-    auto answer = sasl_->evaluate(token);
-    if (answer && !sasl_->is_complete()) return std::move(*answer);
-    if (!answer || (next_renewal_ && sasl_->user() != context_.principal.name)) {
-        reject(fiber, answer ? LoginFailure::kBadToken : answer.error());
+    auto response = sasl_->evaluate(token);
+    if (response && !sasl_->is_complete()) return std::move(*response);
+    if (!response || (next_renewal_ && sasl_->user() != context_.principal.name)) {
+        reject(fiber, response ? LoginFailure::kBadToken : response.error());
         return std::nullopt;
     }
     fiber.incarnation().emit(LoginAccepted{.peer = context_.peer.host,
@@ -180,7 +180,7 @@ std::optional<std::string> ServerChannel::evaluate(sim::Fiber& fiber, std::strin
     state_ = State::kLoggedIn;
     const sim::Duration lifetime = security_.listener.mechanisms.at(sasl_->mechanism());
     if (lifetime > sim::Duration::zero()) expiry_ = fiber.after(lifetime);
-    return std::move(*answer);
+    return std::move(*response);
 }
 
 void ServerChannel::fail(sim::Fiber& fiber, LoginFailure reason, std::string_view detail) {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/rpc/server.h"
 #include "model/security/sasl_server.h"
 #include "sim/fiber.h"

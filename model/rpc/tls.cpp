@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "model/config/key_text.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/crc32c.h"
 #include "model/wire/reader.h"
@@ -134,15 +134,15 @@ struct Handshake {
     void send(sim::Fiber& fiber, const Flight& flight) const {
         (void)connection.send(fiber, record_of(flight), deadline);
     }
-    auto refuse(sim::Fiber& fiber, TlsError why, const Certificate* peer = nullptr) const {
-        LoginFailed fact{client.host, client.port, login_failure_of(why), {}, "TLS"};
+    auto reject(sim::Fiber& fiber, TlsError why, const Certificate* peer = nullptr) const {
+        LoginFailed event{client.host, client.port, login_failure_of(why), {}, "TLS"};
         if (peer) {
-            fact.name = peer->subject;
-            fact.detail = why == TlsError::kWrongHostName ? *options.host_name : peer->issuer;
+            event.name = peer->subject;
+            event.detail = why == TlsError::kWrongHostName ? *options.host_name : peer->issuer;
             if (why == TlsError::kCertificateExpired)
-                fact.not_after_ms = milliseconds_of(peer->not_after);
+                event.not_after_ms = milliseconds_of(peer->not_after);
         }
-        fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes});
+        fiber.incarnation().emit(event, {.changed = sim::Changed::kYes});
         send(fiber, {.alert = why});
         return sim::Failure(TlsFailure{why});
     }
@@ -171,7 +171,7 @@ struct Handshake {
         const auto type = static_cast<std::int8_t>(header->front());
         const auto size = wire::load_big_endian<std::uint16_t>(header->data() + 3);
         if ((type != kHandshakeRecord && type != kAlertRecord) || size == 0) {
-            return refuse(fiber, TlsError::kNotTls);
+            return reject(fiber, TlsError::kNotTls);
         }
         auto body = connection.receive_exactly(fiber, size, deadline);
         if (!body) return ended(body.error());
@@ -204,10 +204,10 @@ sim::Result<void, TlsFailure> tls_connect(sim::Fiber& fiber, sim::Connection& co
     const Handshake client{connection, connection.local(), options, deadline};
     client.send(fiber, {.versions = client.versions()});
     const auto hello = TRY(client.receive(fiber));
-    if (!hello.certificate) return client.refuse(fiber, TlsError::kCertificateMissing);
+    if (!hello.certificate) return client.reject(fiber, TlsError::kCertificateMissing);
     client.compute(fiber, kTlsClientTime);
     if (const auto why = client.objection_to(*hello.certificate, fiber.wall_time())) {
-        return client.refuse(fiber, *why, &*hello.certificate);
+        return client.reject(fiber, *why, &*hello.certificate);
     }
     client.accept(fiber, *hello.certificate, {});
     client.send(fiber, {.certificate =
@@ -224,24 +224,24 @@ sim::Result<security::Principal, TlsFailure> tls_accept(sim::Fiber& fiber,
     const Handshake server{connection, connection.remote(), options, deadline};
     const auto offer = TRY(server.receive(fiber));
     const int common = offer.versions & server.versions();
-    if (common == 0) return server.refuse(fiber, TlsError::kNoCommonVersion);
+    if (common == 0) return server.reject(fiber, TlsError::kNoCommonVersion);
     const Flight hello{.versions = (common & kTls13) ? kTls13 : kTls12,
                        .asks_for_certificate = options.client_auth != config::SslClientAuth::kNone,
                        .certificate = server.own_certificate()};
     server.compute(fiber, kTlsServerTime);
     server.send(fiber, hello);
-    const auto answer = TRY(server.receive(fiber));
+    const auto response = TRY(server.receive(fiber));
 
     std::optional<security::Principal> principal = security::Principal();
-    if (const auto& peer = answer.certificate; peer && hello.asks_for_certificate) {
+    if (const auto& peer = response.certificate; peer && hello.asks_for_certificate) {
         if (const auto why = server.objection_to(*peer, fiber.wall_time())) {
-            return server.refuse(fiber, *why, &*peer);
+            return server.reject(fiber, *why, &*peer);
         }
         principal = security::principal_of(peer->subject, options.principal_mapping_rules);
-        if (!principal) return server.refuse(fiber, TlsError::kNoPrincipal, &*peer);
+        if (!principal) return server.reject(fiber, TlsError::kNoPrincipal, &*peer);
         server.accept(fiber, *peer, principal->text());
     } else if (options.client_auth == config::SslClientAuth::kRequired) {
-        return server.refuse(fiber, TlsError::kCertificateMissing);
+        return server.reject(fiber, TlsError::kCertificateMissing);
     }
     if (has_second_round(hello)) server.send(fiber, {});
     return std::move(*principal);

@@ -45,7 +45,7 @@ struct TlsFailure {
     /// True if the other side refused this one, by an alert.
     bool by_peer = false;
 
-    bool is_refusal() const { return error >= TlsError::kNoCommonVersion; }
+    bool is_rejection() const { return error >= TlsError::kNoCommonVersion; }
 };
 
 /// One side of a handshake.

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/planted_bug.h"
 #include "model/security/listener_security.h"
 #include "model/security/scram.h"

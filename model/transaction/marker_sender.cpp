@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/delay.h"
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "model/wire/error_code.h"
 #include "model/wire/topic_entry.h"
 #include "sim/simulation.h"
@@ -47,7 +47,7 @@ wire::WriteTxnMarkersRequest::Marker marker_of(const CoordinatorShard& coordinat
 
 /// Returns false if another coordinator has to send the markers.
 bool is_active(const CoordinatorShard& coordinator) {
-    return coordinator.shard->refusal() == ErrorCode::kNone;
+    return coordinator.shard->rejection() == ErrorCode::kNone;
 }
 
 enum class Result : std::uint8_t { kWritten, kRetriable, kRefused };
@@ -135,9 +135,9 @@ void MarkerSender::serve(sim::Fiber& fiber, BrokerId id) {
             request.markers.push_back(marker_of(each.coordinator, each.markers));
         }
         rpc::Client* client = client_of(id, leader);
-        const auto answer = client ? client->call(fiber, request, request.kVersionMax)
-                                   : sim::Failure(rpc::RpcError::kRefused);
-        on_response(batch, answer ? *answer : wire::WriteTxnMarkersResponse());
+        const auto response = client ? client->call(fiber, request, request.kVersionMax)
+                                     : sim::Failure(rpc::RpcError::kRefused);
+        on_response(batch, response ? *response : wire::WriteTxnMarkersResponse());
     }
     leader.is_served = false;
 }
@@ -180,10 +180,10 @@ void MarkerSender::on_written(const Waiting& written) {
     });
 }
 
-void MarkerSender::repeat(const Waiting& refused) {
-    options_.tasks.spawn([this, refused](sim::Fiber& fiber) {
+void MarkerSender::repeat(const Waiting& rejected) {
+    options_.tasks.spawn([this, rejected](sim::Fiber& fiber) {
         fiber.sleep(kRetryBackoff);
-        if (is_active(refused.coordinator)) send(refused.coordinator, refused.markers);
+        if (is_active(rejected.coordinator)) send(rejected.coordinator, rejected.markers);
     });
 }
 

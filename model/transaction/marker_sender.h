@@ -75,7 +75,7 @@ private:
     void on_response(const std::vector<Waiting>& sent,
                      const wire::WriteTxnMarkersResponse& response);
     void on_written(const Waiting& written);
-    void repeat(const Waiting& refused);
+    void repeat(const Waiting& rejected);
     void tell(const Waiting& sent, BrokerId leader) const;
 
     const Options options_;

@@ -26,10 +26,11 @@ constexpr sim::Duration kTombstoneTimeout = sim::Duration::seconds(30);
 /// The first version of EndTxn whose response has the producer for the next transaction.
 constexpr std::int16_t kFirstEndWithEpoch = 5;
 
-wire::InitProducerIdResponse init_response(const TransactionShard::ProducerAnswer& answer) {
-    return {.error_code = answer.error,
-            .producer_id = answer.producer ? answer.producer->id.value() : -1,
-            .producer_epoch = answer.producer ? answer.producer->epoch.value() : std::int16_t{-1}};
+wire::InitProducerIdResponse init_response(const TransactionShard::ProducerResponse& response) {
+    return {
+        .error_code = response.error,
+        .producer_id = response.producer ? response.producer->id.value() : -1,
+        .producer_epoch = response.producer ? response.producer->epoch.value() : std::int16_t{-1}};
 }
 
 }  // namespace
@@ -123,7 +124,7 @@ auto TransactionCoordinator::write(sim::Fiber& fiber, const std::string& transac
 
 // --- Requests of producers.
 
-ErrorCode TransactionCoordinator::refusal_of(const wire::InitProducerIdRequest& request) const {
+ErrorCode TransactionCoordinator::rejection_of(const wire::InitProducerIdRequest& request) const {
     const config::BrokerConfig& config = options_.config;
     if (request.transactional_id->empty()) return ErrorCode::kInvalidRequest;
     if (request.enable_2pc && !config.transaction_two_phase_commit_enable) {
@@ -146,18 +147,18 @@ void TransactionCoordinator::refill_producer_ids(sim::Fiber& fiber,
 
 wire::InitProducerIdResponse TransactionCoordinator::init_producer_id(
     sim::Fiber& fiber, const wire::InitProducerIdRequest& request) {
-    const auto refuse = [](ErrorCode error) { return init_response({.error = error}); };
+    const auto reject = [](ErrorCode error) { return init_response({.error = error}); };
     const bool has_id = request.producer_id != -1;
     const bool has_epoch = request.producer_epoch != -1;
-    if (has_id != has_epoch) return refuse(ErrorCode::kInvalidRequest);
+    if (has_id != has_epoch) return reject(ErrorCode::kInvalidRequest);
     if (!request.transactional_id) {
         producer_ids_.refill(fiber, fiber.after(kProducerIdTimeout));
         const auto id = producer_ids_.take();
-        if (!id) return refuse(ErrorCode::kCoordinatorLoadInProgress);
+        if (!id) return reject(ErrorCode::kCoordinatorLoadInProgress);
         return init_response({.producer = ProducerIdentity{*id, ProducerEpoch(0)}});
     }
     const std::string& transactional_id = *request.transactional_id;
-    if (const auto error = refusal_of(request); error != ErrorCode::kNone) return refuse(error);
+    if (const auto error = rejection_of(request); error != ErrorCode::kNone) return reject(error);
     refill_producer_ids(fiber, transactional_id);
     TransactionShard::InitProducerId start{
         .transactional_id = transactional_id,
@@ -169,7 +170,7 @@ wire::InitProducerIdResponse TransactionCoordinator::init_producer_id(
         write(fiber, transactional_id, [&](TransactionShard& transactions, Now now) {
             return transactions.init_producer_id(start, now);
         });
-    return started ? init_response(*started) : refuse(started.error());
+    return started ? init_response(*started) : reject(started.error());
 }
 
 ErrorCode TransactionCoordinator::add_partitions(sim::Fiber& fiber, const Named& transaction,
@@ -239,7 +240,7 @@ wire::ListTransactionsResponse TransactionCoordinator::list(
     }
     const std::int64_t now_ms = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
     for (const auto& [index, coordinator] : shards_) {
-        if (coordinator.shard->refusal() == ErrorCode::kNotCoordinator) continue;
+        if (coordinator.shard->rejection() == ErrorCode::kNotCoordinator) continue;
         auto listed = coordinator.shard->read([&](const TransactionShard& transactions, Offset) {
             return transactions.list(request, now_ms);
         });

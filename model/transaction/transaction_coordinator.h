@@ -99,7 +99,7 @@ private:
     template <class Decide>
     auto write(sim::Fiber& fiber, const std::string& transactional_id, Decide decide);
 
-    wire::ErrorCode refusal_of(const wire::InitProducerIdRequest& request) const;
+    wire::ErrorCode rejection_of(const wire::InitProducerIdRequest& request) const;
     /// Requests producer ids if an operation on the id needs one.
     void refill_producer_ids(sim::Fiber& fiber, const std::string& transactional_id);
 

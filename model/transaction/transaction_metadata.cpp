@@ -102,8 +102,9 @@ bool is_legal(TransactionState from, TransactionState to) {
     return false;
 }
 
-coordinator::Record record_of(const std::string& transactional_id,
-                              const TransactionMetadata& metadata, TransactionVersion version) {
+coordinator::CoordinatorRecord record_of(const std::string& transactional_id,
+                                         const TransactionMetadata& metadata,
+                                         TransactionVersion version) {
     wire::TransactionLogValue value;
     value.producer_id = metadata.producer_id.value();
     value.producer_epoch = number_of(metadata.producer_epoch);

@@ -110,8 +110,9 @@ struct TransactionMetadata {
 
 /// Encodes the state of a transactional id. `version`: the cluster's transaction.version, which
 /// determines the format. Source: Kafka, TransactionLog.
-coordinator::Record record_of(const std::string& transactional_id,
-                              const TransactionMetadata& metadata, TransactionVersion version);
+coordinator::CoordinatorRecord record_of(const std::string& transactional_id,
+                                         const TransactionMetadata& metadata,
+                                         TransactionVersion version);
 /// Returns none if the bytes are not a valid value.
 std::optional<TransactionMetadata> metadata_of(const wire::Bytes& value);
 

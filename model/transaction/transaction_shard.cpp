@@ -50,7 +50,7 @@ bool TransactionShard::needs_producer_id(const std::string& id) const {
     return !transaction || (epoch && is_exhausted(*epoch));
 }
 
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::init_producer_id(
+TransactionShard::Outcome<TransactionShard::ProducerResponse> TransactionShard::init_producer_id(
     const InitProducerId& request, coordinator::Now now) {
     const std::string& id = request.transactional_id;
     if (!find(id)) {
@@ -78,13 +78,13 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::in
     return start_producer(id, transaction, start, now);
 }
 
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::start_producer(
+TransactionShard::Outcome<TransactionShard::ProducerResponse> TransactionShard::start_producer(
     const std::string& id, const Transaction& transaction, const ProducerStart& start,
     coordinator::Now now) {
     const TransactionMetadata& current = transaction.metadata;
     const auto write_start = [&](TransactionMetadata next) {
-        const ProducerAnswer answer{.producer = next.producer()};
-        return write(id, {.to = std::move(next), .reason = kProducerStartedReason}, answer);
+        const ProducerResponse response{.producer = next.producer()};
+        return write(id, {.to = std::move(next), .reason = kProducerStartedReason}, response);
     };
     const bool is_used_up = current.producer_epoch && is_exhausted(*current.producer_epoch) &&
                             (!start.expected || start.expected == current.producer_epoch);

@@ -56,7 +56,7 @@ public:
     // --- Requests of producers: transaction_shard.cpp.
 
     /// The producer id and epoch to continue with, or an error.
-    struct ProducerAnswer {
+    struct ProducerResponse {
         wire::ErrorCode error = wire::ErrorCode::kNone;
         std::optional<ProducerIdentity> producer = std::nullopt;
     };
@@ -67,7 +67,7 @@ public:
     };
     /// Codes: kConcurrentTransactions, also while an open transaction is aborted;
     /// kProducerFenced; kCoordinatorLoadInProgress without a producer id.
-    Outcome<ProducerAnswer> init_producer_id(const InitProducerId& request, coordinator::Now now);
+    Outcome<ProducerResponse> init_producer_id(const InitProducerId& request, coordinator::Now now);
     /// Returns true if init_producer_id() or end() would need a new producer id.
     bool needs_producer_id(const std::string& transactional_id) const;
 
@@ -88,8 +88,8 @@ public:
 
     /// Codes: as add_partitions(); kInvalidTxnState. `client`: k2 for EndTxn from version 5 on,
     /// which returns the producer for the next transaction.
-    Outcome<ProducerAnswer> end(const Named& transaction, bool commit, TransactionVersion client,
-                                coordinator::Now now);
+    Outcome<ProducerResponse> end(const Named& transaction, bool commit, TransactionVersion client,
+                                  coordinator::Now now);
     /// Called when the markers in these partitions are written, or are not needed because the
     /// partitions were deleted.
     Outcome<> on_markers_written(const std::string& transactional_id, ProducerIdentity producer,
@@ -106,7 +106,7 @@ public:
 
     // --- The state of a shard: transaction_shard_expiry.cpp.
 
-    void replay(const coordinator::Record& record, Offset at, Offset committed);
+    void replay(const coordinator::CoordinatorRecord& record, Offset at, Offset committed);
     void on_loaded(Offset end, coordinator::Now now);
     void on_unloaded() const;
     sim::MonotonicInstant next_deadline() const;
@@ -145,16 +145,17 @@ private:
     Transaction* find(const std::string& id);
     const Transaction* find(const std::string& id) const;
 
-    Outcome<ProducerAnswer> start_producer(const std::string& id, const Transaction& transaction,
-                                           const ProducerStart& start, coordinator::Now now);
+    Outcome<ProducerResponse> start_producer(const std::string& id, const Transaction& transaction,
+                                             const ProducerStart& start, coordinator::Now now);
 
     // The end of a transaction.
-    Outcome<ProducerAnswer> end_by_old_client(const Named& request, bool commit,
-                                              coordinator::Now now);
-    Outcome<ProducerAnswer> prepare(const std::string& id, bool commit, TransactionVersion version,
-                                    std::string_view reason, coordinator::Now now);
-    Outcome<ProducerAnswer> abort_by_coordinator(const std::string& id, std::string_view reason,
-                                                 coordinator::Now now);
+    Outcome<ProducerResponse> end_by_old_client(const Named& request, bool commit,
+                                                coordinator::Now now);
+    Outcome<ProducerResponse> prepare(const std::string& id, bool commit,
+                                      TransactionVersion version, std::string_view reason,
+                                      coordinator::Now now);
+    Outcome<ProducerResponse> abort_by_coordinator(const std::string& id, std::string_view reason,
+                                                   coordinator::Now now);
     void on_prepared(const std::string& id, wire::ErrorCode error, coordinator::Now now);
     void on_fenced(const std::string& id, wire::ErrorCode error, coordinator::Now now);
     void write_markers(const std::string& id, Transaction& transaction, coordinator::Now now);

@@ -1,6 +1,6 @@
 // Ends transactions for TransactionShard.
 
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "model/planted_bug_list.h"
 #include "model/transaction/transaction_shard.h"
 
@@ -33,7 +33,7 @@ bool is_ended_so(TransactionState state, bool commit) {
 // --- The decision.
 
 // Source: Kafka, TransactionCoordinator.endTransaction, which has this as a table.
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::end(
+TransactionShard::Outcome<TransactionShard::ProducerResponse> TransactionShard::end(
     const Named& request, bool commit, TransactionVersion client, coordinator::Now now) {
     const Transaction* transaction = find(request.transactional_id);
     if (!transaction) return {.response = {.error = ErrorCode::kInvalidProducerIdMapping}};
@@ -62,7 +62,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
     return prepare(request.transactional_id, commit, client, kEndedByProducerReason, now);
 }
 
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::end_by_old_client(
+TransactionShard::Outcome<TransactionShard::ProducerResponse> TransactionShard::end_by_old_client(
     const Named& request, bool commit, coordinator::Now now) {
     const Transaction& transaction = *find(request.transactional_id);
     const TransactionMetadata& current = transaction.metadata;
@@ -81,7 +81,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::en
                    now);
 }
 
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::prepare(
+TransactionShard::Outcome<TransactionShard::ProducerResponse> TransactionShard::prepare(
     const std::string& id, bool commit, TransactionVersion version, std::string_view reason,
     coordinator::Now now) {
     const TransactionMetadata& current = find(id)->metadata;
@@ -93,16 +93,17 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::pr
         }
     }
     TransactionMetadata to = prepared(ending, current, now.wall_ms);
-    const ProducerAnswer answer{.producer = to.producer_afterwards()};
+    const ProducerResponse response{.producer = to.producer_afterwards()};
     return write(id,
                  {.to = std::move(to), .reason = reason, .after = &TransactionShard::on_prepared},
-                 answer);
+                 response);
 }
 
 // Below transaction.version 2 a client does not learn the epoch of its markers. Then the
 // coordinator increments the epoch first, so that the producer is fenced even if the write fails.
-TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::abort_by_coordinator(
-    const std::string& id, std::string_view reason, coordinator::Now now) {
+TransactionShard::Outcome<TransactionShard::ProducerResponse>
+TransactionShard::abort_by_coordinator(const std::string& id, std::string_view reason,
+                                       coordinator::Now now) {
     const TransactionVersion version = context_.version();
     if (has_epoch_per_transaction(version)) return prepare(id, false, version, reason, now);
     Transaction& transaction = *find(id);
@@ -114,7 +115,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::ab
         {.to = prepared({.commit = false, .version = TransactionVersion::k0}, current, now.wall_ms),
          .reason = reason,
          .after = &TransactionShard::on_fenced},
-        ProducerAnswer());
+        ProducerResponse());
 }
 
 void TransactionShard::on_prepared(const std::string& id, ErrorCode error, coordinator::Now now) {

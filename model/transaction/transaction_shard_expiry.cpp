@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "model/planted_bug_list.h"
 #include "model/transaction/transaction_shard.h"
 #include "model/wire/messages/transaction_log_key.h"
@@ -29,7 +29,7 @@ bool is_timed_out(const TransactionMetadata& metadata, std::int64_t now_ms) {
 
 // Called only for records of earlier coordinators: a transition of this one takes effect in
 // on_written().
-void TransactionShard::replay(const coordinator::Record& record, Offset, Offset) {
+void TransactionShard::replay(const coordinator::CoordinatorRecord& record, Offset, Offset) {
     if (coordinator::type_of(record.key) != wire::TransactionLogKey::kRecordId) return;
     const auto key = coordinator::decode_key<wire::TransactionLogKey>(record.key);
     if (!key) return;

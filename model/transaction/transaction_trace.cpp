@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "sim/simulation.h"
 
 namespace assize::model::transaction {
@@ -22,13 +22,13 @@ sim::Subject subject_of(sim::Trace& trace, const std::string& transactional_id,
 }
 
 template <class F>
-void TransactionTrace::emit(const F& fact, const Epochs& transactions) const {
+void TransactionTrace::emit(const F& event, const Epochs& transactions) const {
     if (!incarnation_) return;
     std::vector<sim::Subject> subjects;
     for (const auto& [id, epoch] : transactions) {
         subjects.push_back(subject_of(incarnation_->process().simulation().trace(), id, epoch));
     }
-    incarnation_->emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    incarnation_->emit(event, {.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 void TransactionTrace::loaded(Offset end, const Epochs& transactions) const {

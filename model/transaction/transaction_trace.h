@@ -14,7 +14,7 @@
 
 namespace assize::model::transaction {
 
-/// Emits the facts of model/facts/transaction.h for one coordinator. Emits nothing without a
+/// Emits the events of model/events/transaction.h for one coordinator. Emits nothing without a
 /// process, as in tests of the state machine.
 class TransactionTrace {
 public:
@@ -40,7 +40,7 @@ public:
 
 private:
     template <class F>
-    void emit(const F& fact, const Epochs& transactions) const;
+    void emit(const F& event, const Epochs& transactions) const;
 
     std::optional<sim::Incarnation> incarnation_;
     std::string partition_;
@@ -50,7 +50,7 @@ private:
 /// Formats the partitions as "orders-0 orders-1".
 std::string text_of(const std::set<TopicPartition>& partitions);
 
-/// The subject of facts about a transaction.
+/// The subject of events about a transaction.
 sim::Subject subject_of(sim::Trace& trace, const std::string& transactional_id,
                         ProducerEpoch epoch);
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/zk.h"
+#include "model/events/zk.h"
 #include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/process.h"
@@ -48,14 +48,14 @@ KafkaZkClient::KafkaZkClient(sim::Fiber& owner, std::vector<sim::Address> server
     tasks_.spawn([this](sim::Fiber& fiber) { renew_sessions(fiber); });
 }
 
-Subscription KafkaZkClient::on_event(const std::string& path,
-                                     std::function<void(zookeeper::EventType)> handler) {
+HandlerRegistration KafkaZkClient::on_event(const std::string& path,
+                                            std::function<void(zookeeper::EventType)> handler) {
     auto kept = std::make_shared<decltype(handler)>(std::move(handler));
     handlers_[path] = kept;
     return kept;
 }
 
-Subscription KafkaZkClient::on_expiry(SessionHandler handler) {
+HandlerRegistration KafkaZkClient::on_expiry(SessionHandler handler) {
     auto kept = std::make_shared<SessionHandler>(std::move(handler));
     session_handlers_.push_back(kept);
     return kept;

@@ -24,7 +24,7 @@ using zookeeper::Request;
 using zookeeper::Watch;
 
 /// Keeps a handler registered until it is destroyed or reset.
-using Subscription = std::shared_ptr<void>;
+using HandlerRegistration = std::shared_ptr<void>;
 
 /// Steps around the replacement of an expired session. Each may be empty.
 struct SessionHandler {
@@ -64,9 +64,9 @@ public:
 
     /// Calls `handler`, which cannot wait, for each event of a watch on `path`. This sets no watch:
     /// a read with Watch::kYes does, for one event. Replaces an earlier handler of the path.
-    [[nodiscard]] Subscription on_event(const std::string& path,
-                                        std::function<void(zookeeper::EventType)> handler);
-    [[nodiscard]] Subscription on_expiry(SessionHandler handler);
+    [[nodiscard]] HandlerRegistration on_event(const std::string& path,
+                                               std::function<void(zookeeper::EventType)> handler);
+    [[nodiscard]] HandlerRegistration on_expiry(SessionHandler handler);
 
     /// Returns one reply for each request, in order. Requires: with a fence, all are writes.
     std::vector<Reply> call(sim::Fiber& fiber, std::vector<Request> requests,
@@ -110,7 +110,7 @@ private:
     bool connected_ = false;
     bool must_renew_ = false;
     sim::Condition expired_;
-    zookeeper::Client client_;
+    zookeeper::ZooKeeperClient client_;
     sim::TaskGroup tasks_;
 };
 

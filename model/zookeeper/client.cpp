@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "model/zookeeper/channel.h"
-#include "model/zookeeper/fact_emitter.h"
+#include "model/zookeeper/event_emitter.h"
 #include "sim/network/network.h"
 #include "sim/scope_exit.h"
 
@@ -15,56 +15,56 @@ namespace assize::model::zookeeper {
 namespace {
 
 /// Emits ZnodeWriteSent for each operation of a write; nothing for other requests.
-void emit_request(const FactEmitter& facts, std::int64_t session, std::int32_t xid,
+void emit_request(const EventEmitter& events, std::int64_t session, std::int32_t xid,
                   const Request& request) {
     if (!is_write(request.op)) return;
     const auto operations =
         request.op == OpCode::kMulti ? std::span(request.operations) : std::span(&request, 1);
     std::int32_t index = 0;
     for (const Request& operation : operations) {
-        facts.emit(ZnodeWriteSent{.session = session,
-                                  .xid = xid,
-                                  .index = index++,
-                                  .count = static_cast<std::int32_t>(operations.size()),
-                                  .op = to_string(operation.op),
-                                  .path = operation.path,
-                                  .data = operation.data,
-                                  .version = operation.version,
-                                  .ephemeral = is_ephemeral(operation.mode),
-                                  .sequential = is_sequential(operation.mode)});
+        events.emit(ZnodeWriteSent{.session = session,
+                                   .xid = xid,
+                                   .index = index++,
+                                   .count = static_cast<std::int32_t>(operations.size()),
+                                   .op = to_string(operation.op),
+                                   .path = operation.path,
+                                   .data = operation.data,
+                                   .version = operation.version,
+                                   .ephemeral = is_ephemeral(operation.mode),
+                                   .sequential = is_sequential(operation.mode)});
     }
 }
 
-/// Emits ZnodeWriteAnswered for a write, and ZnodeRead for a read that a server has answered.
-void emit_reply(const FactEmitter& facts, std::int64_t session, std::int32_t xid,
+/// Emits ZnodeWriteEnded for a write, and ZnodeRead for a read that a server has answered.
+void emit_reply(const EventEmitter& events, std::int64_t session, std::int32_t xid,
                 const Request& request, const Reply& reply) {
     if (is_write(request.op)) {
-        ZnodeWriteAnswered answered{session, xid, reply.zxid, to_string(reply.error), {}, {}};
+        ZnodeWriteEnded responded{session, xid, reply.zxid, to_string(reply.error), {}, {}};
         const auto results =
             request.op == OpCode::kMulti ? std::span(reply.results) : std::span(&reply, 1);
         for (const Reply& result : results) {
             if (!reply.ok()) break;
-            if (result.op == OpCode::kSetData) answered.versions.push_back(result.stat.version);
-            if (!result.path.empty()) answered.created = result.path;
+            if (result.op == OpCode::kSetData) responded.versions.push_back(result.stat.version);
+            if (!result.path.empty()) responded.created = result.path;
         }
-        return facts.emit(answered);
+        return events.emit(responded);
     }
     const bool reads_znode = request.op != OpCode::kSync && request.op != OpCode::kSetWatches &&
                              request.op != OpCode::kPing;
     if (!reads_znode || (!reply.ok() && reply.error != Error::kNoNode)) return;
-    facts.emit(ZnodeRead{.session = session,
-                         .xid = xid,
-                         .zxid = reply.zxid,
-                         .op = to_string(request.op),
-                         .path = request.path,
-                         .found = reply.ok(),
-                         .data = reply.data,
-                         .children = reply.stat.num_children,
-                         .version = reply.stat.version,
-                         .mzxid = reply.stat.mzxid,
-                         .pzxid = reply.stat.pzxid,
-                         .watch = sets_watch(request, reply)},
-               sim::Changed::kNo);
+    events.emit(ZnodeRead{.session = session,
+                          .xid = xid,
+                          .zxid = reply.zxid,
+                          .op = to_string(request.op),
+                          .path = request.path,
+                          .found = reply.ok(),
+                          .data = reply.data,
+                          .children = reply.stat.num_children,
+                          .version = reply.stat.version,
+                          .mzxid = reply.stat.mzxid,
+                          .pzxid = reply.stat.pzxid,
+                          .watch = sets_watch(request, reply)},
+                sim::Changed::kNo);
 }
 
 /// The longest random wait before an attempt to connect, and the wait after all servers failed.
@@ -124,13 +124,13 @@ std::vector<Request> ClientWatches::requests_to_restore(std::int64_t last_zxid) 
     return requests;
 }
 
-class Client::Impl {
+class ZooKeeperClient::Impl {
 public:
     Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher);
     ~Impl() { owner_.kill_and_join(connector_); }
 
 private:
-    friend class Client;
+    friend class ZooKeeperClient;
 
     /// The replies of one call. Shared, since the calling fiber may be killed.
     struct Batch {
@@ -164,7 +164,7 @@ private:
     sim::Fiber& owner_;
     ClientConfig config_;
     const Watcher watcher_;
-    const FactEmitter facts_;
+    const EventEmitter events_;
     sim::Random random_;
     std::size_t next_server_ = 0;
     std::size_t failed_in_row_ = 0;
@@ -180,11 +180,11 @@ private:
     const sim::FiberHandle connector_;
 };
 
-Client::Impl::Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher)
+ZooKeeperClient::Impl::Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher)
     : owner_(owner),
       config_(std::move(config)),
       watcher_(std::move(watcher)),
-      facts_(owner),
+      events_(owner),
       random_(owner.process()
                   .simulation()
                   .random("zookeeper.client")
@@ -199,7 +199,7 @@ Client::Impl::Impl(sim::Fiber& owner, ClientConfig config, Watcher watcher)
 
 // --- The fiber that connects and receives.
 
-void Client::Impl::run(sim::Fiber& fiber) {
+void ZooKeeperClient::Impl::run(sim::Fiber& fiber) {
     while (!is_closing_) {
         state_changed_.wait_until(fiber, sim::Deadline::never(),
                                   [&] { return state_ == SessionState::kConnecting; });
@@ -210,7 +210,7 @@ void Client::Impl::run(sim::Fiber& fiber) {
     }
 }
 
-sim::Address Client::Impl::next_server(sim::Fiber& fiber) {
+sim::Address ZooKeeperClient::Impl::next_server(sim::Fiber& fiber) {
     const std::size_t servers = config_.servers.size();
     if (std::exchange(session_.has_tried, true)) {
         fiber.sleep(random_.between(sim::Duration::zero(), kReconnectDelay));
@@ -220,7 +220,7 @@ sim::Address Client::Impl::next_server(sim::Fiber& fiber) {
 }
 
 // Connects, and returns when the connection has ended: false if the session has expired.
-bool Client::Impl::use_server(sim::Fiber& fiber, sim::Address server) {
+bool ZooKeeperClient::Impl::use_server(sim::Fiber& fiber, sim::Address server) {
     const auto deadline = fiber.after(timeout() / std::ssize(config_.servers));
     auto connection = fiber.process().simulation().network().connect(fiber, server, deadline);
     if (!connection) return true;
@@ -234,7 +234,7 @@ bool Client::Impl::use_server(sim::Fiber& fiber, sim::Address server) {
     if (!frame && frame.error() != rpc::FrameError::kBadSize) return true;
     const auto response = frame ? decode_connect_response(*frame) : std::nullopt;
     if (!response) {
-        facts_.emit(ZkConnectionRefused{server.host, session_.granted.session, "bad_frame"});
+        events_.emit(ZkConnectionRefused{server.host, session_.granted.session, "bad_frame"});
         return true;
     }
     if (response->timeout_ms <= 0) return false;
@@ -254,7 +254,7 @@ bool Client::Impl::use_server(sim::Fiber& fiber, sim::Address server) {
 }
 
 // Receives frames and sends pings until the connection fails.
-void Client::Impl::exchange(sim::Fiber& fiber, Channel& channel) {
+void ZooKeeperClient::Impl::exchange(sim::Fiber& fiber, Channel& channel) {
     const sim::Duration read_timeout = timeout() * 2 / 3;
     const sim::Duration ping_interval = std::min(read_timeout / 2, kPingIntervalMax);
     for (sim::MonotonicInstant last_heard = fiber.now(); fiber.now() < last_heard + read_timeout;) {
@@ -267,7 +267,7 @@ void Client::Impl::exchange(sim::Fiber& fiber, Channel& channel) {
         if (!frame && frame.error() == rpc::FrameError::kTimedOut) continue;
         if (!frame && frame.error() == rpc::FrameError::kEnded) return;
         if (!frame || !on_frame(*frame)) {
-            return facts_.emit(
+            return events_.emit(
                 ZkConnectionRefused{channel.peer(), session_.granted.session, "bad_frame"});
         }
         last_heard = fiber.now();
@@ -275,13 +275,13 @@ void Client::Impl::exchange(sim::Fiber& fiber, Channel& channel) {
 }
 
 // Returns false if the frame is damaged or out of order.
-bool Client::Impl::on_frame(const wire::Bytes& frame) {
+bool ZooKeeperClient::Impl::on_frame(const wire::Bytes& frame) {
     const auto xid = decode_xid(frame);
     if (xid == kPingXid) return decode_reply(OpCode::kPing, frame).has_value();
     if (xid == kEventXid) {
         const auto event = decode_event(frame);
         if (event && session_.watches.take(*event)) {
-            facts_.emit(
+            events_.emit(
                 WatchNotified{session_.granted.session, to_string(event->type), event->path});
             if (watcher_.on_event) watcher_.on_event(*event);
         }
@@ -301,30 +301,30 @@ bool Client::Impl::on_frame(const wire::Bytes& frame) {
 
 // --- Requests.
 
-void Client::Impl::send(Pending& pending) {
+void ZooKeeperClient::Impl::send(Pending& pending) {
     pending.xid = next_xid_++;
-    emit_request(facts_, session_.granted.session, pending.xid, pending.request);
+    emit_request(events_, session_.granted.session, pending.xid, pending.request);
     channel_->send(encode(pending.xid, pending.request));
     last_sent_ = owner_.now();
 }
 
-void Client::Impl::complete_first(Reply reply) {
+void ZooKeeperClient::Impl::complete_first(Reply reply) {
     const Pending first = std::move(pending_.front());
     pending_.pop_front();
     if (first.xid != 0)
-        emit_reply(facts_, session_.granted.session, first.xid, first.request, reply);
+        emit_reply(events_, session_.granted.session, first.xid, first.request, reply);
     if (!first.batch) return;
     first.batch->replies.push_back(std::move(reply));
     if (first.batch->replies.size() == first.batch->size) first.batch->complete.notify_all();
 }
 
-void Client::Impl::fail_all(Error error) {
+void ZooKeeperClient::Impl::fail_all(Error error) {
     while (!pending_.empty()) complete_first({.op = pending_.front().request.op, .error = error});
 }
 
-void Client::Impl::set_state(SessionState state) {
+void ZooKeeperClient::Impl::set_state(SessionState state) {
     if (state == state_) return;
-    facts_.emit(
+    events_.emit(
         ZkClientStateChanged{.session = session_.granted.session,
                              .state = to_string(state),
                              .peer = channel_ ? std::optional(channel_->peer()) : std::nullopt});
@@ -333,33 +333,33 @@ void Client::Impl::set_state(SessionState state) {
     if (watcher_.on_state) watcher_.on_state(state);
 }
 
-sim::Duration Client::Impl::timeout() const {
+sim::Duration ZooKeeperClient::Impl::timeout() const {
     const std::int32_t granted_ms = session_.granted.timeout_ms;
     return granted_ms > 0 ? sim::Duration::milliseconds(granted_ms) : config_.session_timeout;
 }
 
 // --- The public interface.
 
-Client::Client(sim::Fiber& owner, ClientConfig config, Watcher watcher)
+ZooKeeperClient::ZooKeeperClient(sim::Fiber& owner, ClientConfig config, Watcher watcher)
     : impl_(std::make_unique<Impl>(owner, std::move(config), std::move(watcher))) {}
 
-Client::~Client() = default;
+ZooKeeperClient::~ZooKeeperClient() = default;
 
-SessionState Client::state() const {
+SessionState ZooKeeperClient::state() const {
     return impl_->state_;
 }
 
-std::int64_t Client::session_id() const {
+std::int64_t ZooKeeperClient::session_id() const {
     return impl_->session_.granted.session;
 }
 
-bool Client::wait_until_connected(sim::Fiber& fiber, sim::Deadline deadline) {
+bool ZooKeeperClient::wait_until_connected(sim::Fiber& fiber, sim::Deadline deadline) {
     impl_->state_changed_.wait_until(fiber, deadline,
                                      [&] { return state() != SessionState::kConnecting; });
     return state() == SessionState::kConnected;
 }
 
-std::vector<Reply> Client::call(sim::Fiber& fiber, std::vector<Request> requests) {
+std::vector<Reply> ZooKeeperClient::call(sim::Fiber& fiber, std::vector<Request> requests) {
     const auto batch = std::make_shared<Impl::Batch>();
     batch->size = requests.size();
     batch->replies.reserve(requests.size());
@@ -377,19 +377,19 @@ std::vector<Reply> Client::call(sim::Fiber& fiber, std::vector<Request> requests
     return std::move(batch->replies);
 }
 
-Reply Client::call(sim::Fiber& fiber, Request request) {
+Reply ZooKeeperClient::call(sim::Fiber& fiber, Request request) {
     std::vector<Request> requests;
     requests.push_back(std::move(request));
     return std::move(call(fiber, std::move(requests)).front());
 }
 
-void Client::renew_session() {
+void ZooKeeperClient::renew_session() {
     INVARIANT(state() == SessionState::kExpired, "only an expired session is replaced");
     impl_->session_ = {};
     impl_->set_state(SessionState::kConnecting);
 }
 
-void Client::close(sim::Fiber& fiber) {
+void ZooKeeperClient::close(sim::Fiber& fiber) {
     if (std::exchange(impl_->is_closing_, true)) return;
     if (session_id() != 0) call(fiber, Request{.op = OpCode::kCloseSession});
     fiber.kill_and_join(impl_->connector_);

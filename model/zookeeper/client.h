@@ -38,12 +38,12 @@ struct Watcher {
 /// idle, connects to another server when its server is silent for two thirds of the timeout, and
 /// sets its watches there again. It learns only from a server that its session has expired.
 /// Source: ZooKeeper 3.8, ClientCnxn and StaticHostProvider.
-class Client {
+class ZooKeeperClient {
 public:
     /// Starts to connect. Requires: at least one server; the fiber `owner` destroys the client.
-    Client(sim::Fiber& owner, ClientConfig config, Watcher watcher = {});
+    ZooKeeperClient(sim::Fiber& owner, ClientConfig config, Watcher watcher = {});
     /// Closes the connection, but not the session.
-    ~Client();
+    ~ZooKeeperClient();
 
     SessionState state() const;
     /// Returns the id of the current session, or 0 before a server has opened it.

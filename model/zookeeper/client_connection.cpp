@@ -43,9 +43,9 @@ void ClientConnection::resume_session(std::int64_t session, std::string_view pas
 void ClientConnection::on_session(std::int32_t timeout_ms) {
     if (timeout_ms == 0) {
         channel_.send(encode(ConnectResponse{}));
-        return refuse("session_expired");
+        return reject("session_expired");
     }
-    server_.facts.emit(ZkSessionAttached{server_.id(), session_, channel_.peer(), is_resumed_});
+    server_.events.emit(ZkSessionAttached{server_.id(), session_, channel_.peer(), is_resumed_});
     channel_.send(encode(ConnectResponse{timeout_ms, session_, password_of(session_)}));
     is_attached_ = true;
     attached_.notify_all();
@@ -64,9 +64,9 @@ void ClientConnection::close() {
     attached_.notify_all();
 }
 
-void ClientConnection::refuse(std::string_view reason) {
+void ClientConnection::reject(std::string_view reason) {
     if (!channel_.is_closed()) {
-        server_.facts.emit(ZkConnectionRefused{channel_.peer(), session_, reason});
+        server_.events.emit(ZkConnectionRefused{channel_.peer(), session_, reason});
     }
     close();
 }
@@ -75,7 +75,7 @@ void ClientConnection::refuse(std::string_view reason) {
 
 void ClientConnection::on_frame(const wire::Bytes& frame) {
     auto numbered = decode_request(frame);
-    if (!numbered) return refuse("bad_frame");
+    if (!numbered) return reject("bad_frame");
     const OpCode op = numbered->request.op;
     waiting_.push_back(std::move(*numbered));
     if (is_write(op)) {
@@ -83,44 +83,44 @@ void ClientConnection::on_frame(const wire::Bytes& frame) {
     } else if (op == OpCode::kSync) {
         server_.peer.sync(id_);
     } else {
-        answer_reads();
+        respond_to_reads();
     }
 }
 
 void ClientConnection::on_written(const Reply& reply) {
     INVARIANT(!waiting_.empty() && waiting_.front().request.op == reply.op,
               "the leader keeps the order of the requests of a server");
-    if (reply.error == Error::kSessionMoved) return refuse("session_moved");
-    answer_first(reply);
+    if (reply.error == Error::kSessionMoved) return reject("session_moved");
+    respond_to_first(reply);
     if (reply.op == OpCode::kCloseSession) return close();
-    answer_reads();
+    respond_to_reads();
 }
 
 void ClientConnection::on_synced() {
-    if (syncs_answered_early_ == 0) return answer_sync();
-    syncs_answered_early_ -= 1;
+    if (syncs_completed_early_ == 0) return respond_to_sync();
+    syncs_completed_early_ -= 1;
 }
 
 void ClientConnection::before_write() {
     while (!waiting_.empty() && waiting_.front().request.op == OpCode::kSync) {
-        syncs_answered_early_ += 1;
-        answer_sync();
+        syncs_completed_early_ += 1;
+        respond_to_sync();
     }
 }
 
-void ClientConnection::answer_sync() {
+void ClientConnection::respond_to_sync() {
     INVARIANT(!waiting_.empty() && waiting_.front().request.op == OpCode::kSync,
               "the leader keeps the order of the requests of a server");
-    answer_first(
+    respond_to_first(
         {.op = OpCode::kSync, .zxid = server_.tree.zxid(), .path = waiting_.front().request.path});
-    answer_reads();
+    respond_to_reads();
 }
 
-void ClientConnection::answer_reads() {
+void ClientConnection::respond_to_reads() {
     while (!waiting_.empty() && !needs_leader(waiting_.front().request.op)) {
         const Reply reply = read(waiting_.front().request);
-        answer_first(reply);
-        if (reply.error == Error::kUnimplemented) refuse("unknown_op");
+        respond_to_first(reply);
+        if (reply.error == Error::kUnimplemented) reject("unknown_op");
     }
 }
 
@@ -138,7 +138,7 @@ Reply ClientConnection::read(const Request& request) {
     return reply;
 }
 
-void ClientConnection::answer_first(const Reply& reply) {
+void ClientConnection::respond_to_first(const Reply& reply) {
     channel_.send(encode(waiting_.front().xid, reply));
     waiting_.pop_front();
 }
@@ -186,7 +186,7 @@ void ClientConnection::on_change(OpCode op, std::string_view path) {
 
 void ClientConnection::fire(EventType type, std::string_view path) {
     const WatchEvent event{type, std::string(path)};
-    server_.facts.emit(
+    server_.events.emit(
         WatchFired{server_.id(), session_, server_.tree.zxid(), to_string(type), event.path});
     channel_.send(encode(event));
 }

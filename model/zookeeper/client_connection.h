@@ -47,15 +47,15 @@ public:
 
     /// Closes the connection, after the frames that are queued. Waiting requests get no reply.
     void close();
-    /// Like close(), with a fact that gives the reason.
-    void refuse(std::string_view reason);
+    /// Like close(), with an event that gives the reason.
+    void reject(std::string_view reason);
 
 private:
-    void answer_sync();
-    void answer_reads();
+    void respond_to_sync();
+    void respond_to_reads();
     Reply read(const Request& request);
     void set_watches(const WatchedPaths& watched);
-    void answer_first(const Reply& reply);
+    void respond_to_first(const Reply& reply);
     void fire(EventType type, std::string_view path);
 
     const ServerContext& server_;
@@ -65,7 +65,7 @@ private:
     bool is_attached_ = false;
     sim::Condition attached_;
     std::deque<NumberedRequest> waiting_;
-    std::size_t syncs_answered_early_ = 0;
+    std::size_t syncs_completed_early_ = 0;
     PathSet data_watches_;  // Also those on missing znodes.
     PathSet child_watches_;
     Channel channel_;

@@ -76,7 +76,7 @@ void Proposer::touch(std::int64_t session) {
     const auto deadline = next_tick(now + sim::Duration::milliseconds(found->second.timeout_ms),
                                     server_.options.tick_time);
     if (deadline <= found->second.deadline) return;
-    server_.facts.emit(ZkSessionTouched{server_.id(), session, now}, sim::Changed::kNo);
+    server_.events.emit(ZkSessionTouched{server_.id(), session, now}, sim::Changed::kNo);
     found->second.deadline = deadline;
 }
 
@@ -95,10 +95,10 @@ bool Proposer::expire(std::int64_t session) {
 }
 
 void Proposer::end(std::int64_t session, Expiry expiry) {
-    server_.facts.emit(ZkSessionExpired{.server = server_.id(),
-                                        .session = session,
-                                        .clock_ns = server_.fiber.now(),
-                                        .forced = expiry == Expiry::kForced});
+    server_.events.emit(ZkSessionExpired{.server = server_.id(),
+                                         .session = session,
+                                         .clock_ns = server_.fiber.now(),
+                                         .forced = expiry == Expiry::kForced});
     TreeTransaction transaction = write(session, server_.options.id, {.op = OpCode::kCloseSession});
     transaction.expired = true;
     propose(std::move(transaction), std::nullopt);

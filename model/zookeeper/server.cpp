@@ -39,9 +39,9 @@ Reply reply_to(const TreeTransaction& transaction, std::vector<Reply> results, s
 /// Joins the tree, the connections of clients and, on the leader, the proposer to ZAB.
 class EnsembleServer final : public ServerView, zab::StateMachine {
 public:
-    EnsembleServer(sim::Fiber& fiber, const zab::Options& options, ServerView*& view)
+    EnsembleServer(sim::Fiber& fiber, const zab::PeerOptions& options, ServerView*& view)
         : peer_(fiber, options, *this),
-          context_{options, fiber, tree_, peer_, FactEmitter(fiber)},
+          context_{options, fiber, tree_, peer_, EventEmitter(fiber)},
           view_(view) {
         view_ = this;
     }
@@ -73,7 +73,7 @@ private:
     void apply(const zab::Transaction& committed, std::optional<zab::RequestId> request) override;
     wire::Bytes snapshot() const override { return tree_.snapshot(); }
     bool restore(Zxid zxid, const wire::Bytes& snapshot) override;
-    void on_serving(zab::Role role) override;
+    void on_serving(zab::PeerRole role) override;
     void on_stopped_serving() override;
     void on_request(zab::Origin origin, const wire::Bytes& request) override {
         proposer_->on_submission(origin, deserialize<Submission>(request).value());
@@ -81,7 +81,7 @@ private:
     wire::Bytes on_question(ServerId from, const wire::Bytes& question) override {
         return serialize(proposer_->resume(deserialize<std::int64_t>(question).value(), from));
     }
-    void on_answer(zab::RequestId request, const wire::Bytes& answer) override;
+    void on_response(zab::RequestId request, const wire::Bytes& response) override;
     void on_synced(zab::RequestId request) override {
         if (ClientConnection* client = open_connection(request)) client->on_synced();
     }
@@ -154,9 +154,9 @@ void EnsembleServer::serve(sim::Fiber& fiber, ClientConnection& client) {
 
 void EnsembleServer::on_connect_request(ClientConnection& client, const wire::Bytes& frame) {
     const auto request = decode_connect_request(frame);
-    if (!request) return client.refuse("bad_frame");
-    if (!is_serving_) return client.refuse("no_quorum");
-    if (request->last_zxid > tree_.zxid()) return client.refuse("client_ahead");
+    if (!request) return client.reject("bad_frame");
+    if (!is_serving_) return client.reject("no_quorum");
+    if (request->last_zxid > tree_.zxid()) return client.reject("client_ahead");
     if (request->session != 0) {
         client.resume_session(request->session, request->password);
         if (client.session() != 0) close_connections(client.session(), &client);
@@ -174,20 +174,20 @@ void EnsembleServer::on_bad_size(ClientConnection& client) const {
         return client.session() == 0 &&
                client.channel().first_bytes().starts_with(wire::to_hex(as_bytes(std::span(word))));
     };
-    std::string answer;
+    std::string response;
     if (is_word("ruok")) {
-        answer = "imok";
+        response = "imok";
     } else if (!is_word("srvr")) {
-        return client.refuse("bad_frame");
+        return client.reject("bad_frame");
     } else if (!is_serving_) {
-        answer = "This ZooKeeper instance is not currently serving requests\n";
+        response = "This ZooKeeper instance is not currently serving requests\n";
     } else {
-        answer = fmt::format(
+        response = fmt::format(
             "Zookeeper version: 3.8.4-assize\nConnections: {}\nZxid: {:#x}\nMode: {}\n"
             "Node count: {}\n",
             connections_.size(), tree_.zxid(), is_leader() ? "leader" : "follower", tree_.size());
     }
-    const auto bytes = as_bytes(std::span(answer));
+    const auto bytes = as_bytes(std::span(response));
     client.channel().send(Frame(bytes.begin(), bytes.end()));
 }
 
@@ -222,17 +222,17 @@ void EnsembleServer::on_ping_reply(ServerId, const wire::Bytes& reply) {
     for (const std::int64_t session : heard) proposer_->touch(session);
 }
 
-void EnsembleServer::on_answer(zab::RequestId request, const wire::Bytes& answer) {
+void EnsembleServer::on_response(zab::RequestId request, const wire::Bytes& response) {
     if (ClientConnection* client = open_connection(request)) {
-        client->on_session(deserialize<std::int32_t>(answer).value());
+        client->on_session(deserialize<std::int32_t>(response).value());
     }
 }
 
 // --- The replicated state.
 
-void EnsembleServer::on_serving(zab::Role role) {
+void EnsembleServer::on_serving(zab::PeerRole role) {
     is_serving_ = true;
-    if (role == zab::Role::kLeader) proposer_.emplace(context_);
+    if (role == zab::PeerRole::kLeader) proposer_.emplace(context_);
     // The id of the server, 40 bits of the time, and a counter.
     const std::int64_t time = context_.wall_time_ms() & ((std::int64_t{1} << 40) - 1);
     next_session_ = std::int64_t{context_.id()} << 56 | time << 16;
@@ -278,13 +278,13 @@ void EnsembleServer::apply(const zab::Transaction& committed,
 }
 
 void EnsembleServer::report(const TreeTransaction& transaction, const std::vector<Reply>& results) {
-    const FactEmitter& facts = context_.facts;
+    const EventEmitter& events = context_.events;
     const std::int32_t id = context_.id();
     const std::int64_t session = transaction.session;
     for (std::size_t i = 0; i < results.size(); ++i) {
         const Reply& result = results[i];
         if (!changes_znode(result.op)) continue;
-        facts.emit(ZnodeChanged{
+        events.emit(ZnodeChanged{
             .server = id,
             .zxid = zxid(),
             .session = session,
@@ -296,18 +296,19 @@ void EnsembleServer::report(const TreeTransaction& transaction, const std::vecto
     }
     if (transaction.error == Error::kOk && transaction.op == OpCode::kCreateSession) {
         const auto timeout = sim::Duration::milliseconds(transaction.timeout_ms);
-        facts.emit(ZkSessionOpened{id, zxid(), session, timeout});
+        events.emit(ZkSessionOpened{id, zxid(), session, timeout});
     }
     if (transaction.error == Error::kOk && transaction.op == OpCode::kCloseSession) {
-        facts.emit(ZkSessionClosed{id, zxid(), session, transaction.expired});
+        events.emit(ZkSessionClosed{id, zxid(), session, transaction.expired});
     }
-    facts.emit(ZkTransactionApplied{id, zxid(), session, transaction.xid, to_string(transaction.op),
-                                    to_string(transaction.error), tree_.digest()});
+    events.emit(ZkTransactionApplied{id, zxid(), session, transaction.xid,
+                                     to_string(transaction.op), to_string(transaction.error),
+                                     tree_.digest()});
 }
 
 }  // namespace
 
-void run_server(sim::Fiber& fiber, const zab::Options& options, ServerView*& view) {
+void run_server(sim::Fiber& fiber, const zab::PeerOptions& options, ServerView*& view) {
     EnsembleServer server(fiber, options, view);
     server.run(fiber);
 }

@@ -34,6 +34,6 @@ protected:
 /// clients on kClientPort. Returns only if the disk fails. `view` points to the server meanwhile,
 /// and is null once the fiber has returned or unwound. A crashed server does not serve until then.
 /// Source: ZooKeeper 3.8, QuorumPeerMain.
-void run_server(sim::Fiber& fiber, const zab::Options& options, ServerView*& view);
+void run_server(sim::Fiber& fiber, const zab::PeerOptions& options, ServerView*& view);
 
 }  // namespace assize::model::zookeeper

@@ -5,7 +5,7 @@
 
 #include "model/zookeeper/archive.h"
 #include "model/zookeeper/data_tree.h"
-#include "model/zookeeper/fact_emitter.h"
+#include "model/zookeeper/event_emitter.h"
 #include "model/zookeeper/zab/options.h"
 #include "model/zookeeper/zab/peer.h"
 
@@ -13,11 +13,11 @@ namespace assize::model::zookeeper {
 
 /// The parts of a server that its connections and its proposer use.
 struct ServerContext {
-    const zab::Options& options;
+    const zab::PeerOptions& options;
     const sim::Fiber& fiber;  // For the clocks of its host.
     const DataTree& tree;
     zab::Peer& peer;
-    FactEmitter facts;
+    EventEmitter events;
 
     std::int32_t id() const { return options.id.value(); }
     std::int64_t wall_time_ms() const {

@@ -14,7 +14,7 @@ namespace assize::reports {
 
 namespace {
 
-constexpr std::int32_t kCaptionWidthMost = 420;
+constexpr std::int32_t kMaxCaptionWidth = 420;
 constexpr std::int32_t kLaneReach = 4;
 constexpr std::int32_t kDotReach = 3;
 
@@ -24,11 +24,11 @@ std::string with_glyph(const FlagStyle& style, const std::string& text) {
     return cleaned.empty() ? std::string(style.glyph) : fmt::format("{} {}", style.glyph, cleaned);
 }
 
-Arrangement::Flag flag_of(const Timeline::Mark& mark, std::int32_t width_most) {
+Arrangement::Flag flag_of(const Timeline::Mark& mark, std::int32_t max_width) {
     const FlagStyle style = style_of(mark.kind);
     const bool octagon = style.outline == Outline::kOctagon;
     const FontWeight weight = octagon ? FontWeight::kBold : FontWeight::kRegular;
-    const std::string text = fitted(with_glyph(style, mark.text), kFlagText, weight, width_most);
+    const std::string text = fitted(with_glyph(style, mark.text), kFlagText, weight, max_width);
     const std::int32_t width = width_of(text, kFlagText, weight) + 8;
     return {.mark = &mark,
             .style = style,
@@ -124,8 +124,8 @@ void Arrangement::take_marks() {
     for (const Timeline::Mark& mark : timeline_.marks) {
         const bool drawn = ends.contains(mark.event.value());
         if (mark.kind == Timeline::MarkKind::kMessage && drawn) continue;
-        if (!mark.lane) captions_.push_back(flag_of(mark, kCaptionWidthMost));
-        if (mark.lane) flags_.push_back(flag_of(mark, kFlagWidthMost));
+        if (!mark.lane) captions_.push_back(flag_of(mark, kMaxCaptionWidth));
+        if (mark.lane) flags_.push_back(flag_of(mark, kMaxFlagWidth));
     }
     const auto place = [](const Flag& flag) {
         return std::pair(flag.mark->row, flag.mark->lane.value_or(0));
@@ -152,7 +152,7 @@ void Arrangement::take_arrows() {
     }
     for (Wire& wire : wires_) {
         wire.label = fitted(label_of(*wire.arrow, wire.count), kLabelText, FontWeight::kRegular,
-                            kLabelWidthMost);
+                            kMaxLabelWidth);
         wire.label_width = width_of(wire.label, kLabelText, FontWeight::kRegular) + 4;
     }
 }

@@ -86,7 +86,7 @@ constexpr std::int32_t kFlagText = 9;
 constexpr std::int32_t kLabelText = 8;
 constexpr std::int32_t kFlagHeight = 14;
 constexpr std::int32_t kLabelHeight = 11;
-constexpr std::int32_t kFlagWidthMost = 200;
-constexpr std::int32_t kLabelWidthMost = 200;
+constexpr std::int32_t kMaxFlagWidth = 200;
+constexpr std::int32_t kMaxLabelWidth = 200;
 
 }  // namespace assize::reports

@@ -8,14 +8,14 @@
 #include <map>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/drawing/dot.h"
 #include "reports/drawing/fault_effects.h"
 #include "reports/drawing/text.h"
 #include "reports/timeline/focus.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 
@@ -168,7 +168,7 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
 void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
                    const HappensBefore& edges) {
     // past[i] holds the nodes that happen before event i, and the node of event i itself.
-    std::vector<std::bitset<CauseGraph::kNodesMost>> past(shown.back() + 1);
+    std::vector<std::bitset<CauseGraph::kMaxNodes>> past(shown.back() + 1);
     for (std::size_t n = 0; n < shown.size(); ++n) past[shown[n]].set(n);
     for (const auto& [from, to] : edges) past[to] |= past[from];
     for (std::size_t n = 0; n < shown.size(); ++n) {
@@ -242,7 +242,7 @@ std::optional<CauseGraph> make_cause_graph(
     const CauseSources sources{log, describer, messages, witness, effects, edges, needed_faults};
     std::vector<std::size_t> shown = ranked_events(sources, verdict);
     CauseGraph graph{.title = fmt::format("{}: {}", property->name, property->summary),
-                     .omitted = shown.size() - std::min(shown.size(), CauseGraph::kNodesMost)};
+                     .omitted = shown.size() - std::min(shown.size(), CauseGraph::kMaxNodes)};
     shown.resize(shown.size() - graph.omitted);
     std::ranges::sort(shown);
     for (const std::size_t at : shown) {

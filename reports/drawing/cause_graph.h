@@ -18,7 +18,7 @@ namespace assize::reports {
 /// Invariant: a path leads from node A to node B if and only if A happens before B, possibly
 /// through events that have no node. No parent edge is implied by the other edges.
 struct CauseGraph {
-    static constexpr std::size_t kNodesMost = 40;
+    static constexpr std::size_t kMaxNodes = 40;
 
     enum class Kind : std::uint8_t { kFault, kMessage, kDecision, kViolation };
     /// A labelled arrow from a fault to its effect.

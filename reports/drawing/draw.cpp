@@ -12,18 +12,18 @@ namespace assize::reports {
 namespace {
 
 // The maximum width and height of a PNG. Graphviz renders a PNG at 96 pixels per inch.
-constexpr std::int32_t kPixelsMost = 16'000;
-constexpr std::int32_t kPdfPointsMost = 14'400;
+constexpr std::int32_t kMaxPixels = 16'000;
+constexpr std::int32_t kMaxPdfPoints = 14'400;
 
 std::optional<std::string> too_large(const Picture& picture, PictureFormat format) {
     const std::int32_t longer = std::max(picture.width, picture.height);
-    if (format == PictureFormat::kPng && longer * 96 / 72 > kPixelsMost) {
+    if (format == PictureFormat::kPng && longer * 96 / 72 > kMaxPixels) {
         return fmt::format(
             "a PNG of this would have {} x {} pixels, and more than {} cannot be drawn: write an "
             "SVG, or show less",
-            picture.width * 96 / 72, picture.height * 96 / 72, kPixelsMost);
+            picture.width * 96 / 72, picture.height * 96 / 72, kMaxPixels);
     }
-    if (format == PictureFormat::kPdf && longer > kPdfPointsMost) {
+    if (format == PictureFormat::kPdf && longer > kMaxPdfPoints) {
         return fmt::format(
             "a PDF page of this would be {} x {} inches, and 200 is the most: write an SVG, or "
             "show less",
@@ -47,7 +47,7 @@ tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format
 }
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format) {
-    if (const auto refusal = too_large(picture, format)) return tl::unexpected(*refusal);
+    if (const auto rejection = too_large(picture, format)) return tl::unexpected(*rejection);
     if (format == PictureFormat::kSvg) return Drawn{to_svg(picture), {}};
     return draw_dot(to_dot(picture), format);
 }

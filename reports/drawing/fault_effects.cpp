@@ -8,11 +8,11 @@
 #include <string>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/rows.h"
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 
@@ -27,11 +27,11 @@ constexpr sim::Duration kAfterEffects = sim::Duration::seconds(60);
 /// Maps each category of faults (FaultBegan::area) to the kinds of events that such a fault
 /// directly causes on its target.
 constexpr std::pair<std::string_view, std::string_view> kDirectEffects[] = {
-    {"death", sim::ProcessDied::kName},       {"death", sim::HostWiped::kName},
-    {"pause", sim::ProcessPaused::kName},     {"disk", sim::DiskFaultStruck::kName},
-    {"disk", sim::BytesCorrupted::kName},     {"delay", model::WorkDelayed::kName},
-    {"clock", sim::WallClockJumped::kName},   {"clock", sim::WallDriftChanged::kName},
-    {"network", model::AnswerInvented::kName}};
+    {"death", sim::ProcessDied::kName},         {"death", sim::HostWiped::kName},
+    {"pause", sim::ProcessPaused::kName},       {"disk", sim::DiskFaultFired::kName},
+    {"disk", sim::BytesCorrupted::kName},       {"delay", model::WorkDelayed::kName},
+    {"clock", sim::WallClockJumped::kName},     {"clock", sim::WallDriftChanged::kName},
+    {"network", model::ResponseInvented::kName}};
 
 /// Finds the effects of one fault, in one pass over the events that follow it.
 class FaultEffectFinder {
@@ -104,7 +104,7 @@ private:
         const bool is_direct = sim::contains(kDirectEffects, std::pair(area_, kind)) &&
                                rules_.empty() &&
                                (targets_.empty() || is_target(describer_.who(index)));
-        if (is_direct || (kind == model::OperatorAnswered::kName && has_same_number(index)))
+        if (is_direct || (kind == model::OperatorRequestEnded::kName && has_same_number(index)))
             direct_ = FaultEffect{fault_, index, "causes"};
     }
 
@@ -128,7 +128,7 @@ private:
     // Returns a verb for what a network partition did to the message. Returns an empty string if
     // the message was not affected.
     std::string_view verb_of_message(const Message& message, const Messages& messages) const {
-        if (!is_active_ || separated_.empty() || messages.was_struck(message)) return "";
+        if (!is_active_ || separated_.empty() || messages.was_affected(message)) return "";
         if (!separated_.contains({std::string(message.from), std::string(message.to)})) return "";
         if (!message.received) return messages.is_down(message.to, message.sent) ? "" : "drops";
         return log_[*message.received].at - log_[message.sent].at > kLongTransit ? "delays" : "";

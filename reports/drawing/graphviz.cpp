@@ -14,19 +14,19 @@ namespace {
 
 // The buffer that collects Graphviz's warnings. It is global because Graphviz's callback has no
 // context argument. A warning arrives in pieces, and ends with a newline.
-std::string* told_now = nullptr;
+std::string* reported_now = nullptr;
 
 int take_piece(char* piece) {
-    if (told_now != nullptr && piece != nullptr) *told_now += piece;
+    if (reported_now != nullptr && piece != nullptr) *reported_now += piece;
     return 0;
 }
 
-std::vector<std::string> lines_of(std::string_view told) {
+std::vector<std::string> lines_of(std::string_view reported) {
     std::vector<std::string> lines;
-    while (!told.empty()) {
-        const std::size_t end = std::min(told.find('\n'), told.size());
-        if (end > 0) lines.emplace_back(told.substr(0, end));
-        told.remove_prefix(std::min(end + 1, told.size()));
+    while (!reported.empty()) {
+        const std::size_t end = std::min(reported.find('\n'), reported.size());
+        if (end > 0) lines.emplace_back(reported.substr(0, end));
+        reported.remove_prefix(std::min(end + 1, reported.size()));
     }
     return lines;
 }
@@ -75,17 +75,17 @@ tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format)
     GVC_t* const context = gvContext();
     agseterrf(take_piece);
     agseterr(AGWARN);
-    std::string told;
-    told_now = &told;
+    std::string reported;
+    reported_now = &reported;
     std::string bytes = Graph(context, dot).render(format_name.c_str());
-    told_now = nullptr;
+    reported_now = nullptr;
     gvFreeContext(context);
     agseterrf(nullptr);
     if (bytes.empty()) {
         return tl::unexpected(fmt::format("Graphviz cannot draw it as {}: {}", format_name,
-                                          fmt::join(lines_of(told), "; ")));
+                                          fmt::join(lines_of(reported), "; ")));
     }
-    return Drawn{std::move(bytes), lines_of(told)};
+    return Drawn{std::move(bytes), lines_of(reported)};
 }
 
 }  // namespace assize::reports

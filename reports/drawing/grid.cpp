@@ -13,10 +13,10 @@ namespace assize::reports {
 namespace {
 
 constexpr std::int32_t kRowHeight = 21;
-constexpr std::int32_t kRightLeast = 560;
-constexpr std::int32_t kGapLeast = 76;
-constexpr std::int32_t kNotesWidthMost = 250;
-constexpr std::size_t kNoteLinesMost = 3;
+constexpr std::int32_t kMinRight = 560;
+constexpr std::int32_t kMinGap = 76;
+constexpr std::int32_t kMaxNotesWidth = 250;
+constexpr std::size_t kMaxNoteLines = 3;
 constexpr std::int32_t kAir = 6;  // The gap between adjacent elements.
 constexpr std::int32_t kTip = kAir + 8;
 
@@ -66,7 +66,7 @@ void Grid::place_columns() {
     numbers_ = times_right_ + 14;
     lanes_left_ = numbers_ + 14;
     if (timeline.lanes.empty()) {
-        lanes_right_ = lanes_left_ + kGapLeast;
+        lanes_right_ = lanes_left_ + kMinGap;
         return;
     }
     const auto half = [&](std::size_t lane) {
@@ -104,7 +104,7 @@ std::int32_t Grid::time_width() const {
 
 std::vector<std::int32_t> Grid::gaps() const {
     const auto& lanes = arrangement_.timeline().lanes;
-    std::vector<std::int32_t> gaps(lanes.size() - 1, kGapLeast);
+    std::vector<std::int32_t> gaps(lanes.size() - 1, kMinGap);
     const auto widen = [&](std::size_t gap, std::int32_t width) {
         gaps[gap] = std::max(gaps[gap], width);
     };
@@ -150,7 +150,7 @@ void Grid::break_notes() {
     for (const auto& row : arrangement_.timeline().rows) {
         const FontWeight weight = row.violation ? FontWeight::kBold : FontWeight::kRegular;
         notes_.push_back(
-            wrapped(clean(row.note), kNoteText, weight, kNotesWidthMost, kNoteLinesMost));
+            wrapped(clean(row.note), kNoteText, weight, kMaxNotesWidth, kMaxNoteLines));
         for (const std::string& line : notes_.back()) {
             notes_width_ = std::max(notes_width_, width_of(line, kNoteText, weight));
         }
@@ -188,7 +188,7 @@ void Grid::place_rows(const Extra& extra) {
 }
 
 std::int32_t Grid::right() const {
-    return std::max(notes_left() + notes_width_, kRightLeast);
+    return std::max(notes_left() + notes_width_, kMinRight);
 }
 
 std::int32_t Grid::y(std::size_t row, std::int32_t slot) const {

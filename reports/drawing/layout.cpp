@@ -207,12 +207,12 @@ struct Placed {
 
 Placed place(const Arrangement& arrangement, std::int32_t top) {
     const Timeline& timeline = arrangement.timeline();
-    const int rounds_most = timeline.rows.size() > 1000 ? 3 : 8;
+    const int max_rounds = timeline.rows.size() > 1000 ? 3 : 8;
     Grid::Extra extra(timeline.rows.size() + 1, 0);
     for (int round = 1;; ++round) {
         Grid grid(arrangement, top, extra);
         Routes routes = find_routes(arrangement, grid);
-        if (routes.without_room.empty() || round == rounds_most) return {grid, routes};
+        if (routes.without_room.empty() || round == max_rounds) return {grid, routes};
         for (const std::size_t wire : routes.without_room) {
             extra[arrangement.wires()[wire].arrow->from_row + 1] += kRoomForLabel;
         }

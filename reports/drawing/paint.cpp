@@ -46,7 +46,7 @@ Picture Painter::paint() && {
 Tag Painter::tag_of(sim::EventId event, std::string classes, std::string tooltip) {
     const std::uint64_t id = event.value();
     Tag tag{.classes = std::move(classes), .tooltip = std::move(tooltip)};
-    if (told_.insert(id).second) tag.id = fmt::format("e{}", id);
+    if (reported_.insert(id).second) tag.id = fmt::format("e{}", id);
     return tag;
 }
 
@@ -92,11 +92,11 @@ void Painter::lanes() {
 void Painter::periods() {
     std::size_t which = 0;
     for (const Timeline::Period& period : timeline_.periods) {
-        if (!is_of_transaction(period.kind)) paint_period(period, 13, which);
+        if (!concerns_transaction(period.kind)) paint_period(period, 13, which);
         if (period.kind == Timeline::PeriodKind::kGeneration) ++which;
     }
     for (const Timeline::Period& period : timeline_.periods) {
-        if (is_of_transaction(period.kind)) paint_period(period, 9, 0);
+        if (concerns_transaction(period.kind)) paint_period(period, 9, 0);
     }
 }
 
@@ -104,7 +104,7 @@ void Painter::paint_period(const Timeline::Period& period, std::int32_t half, st
     const std::int32_t top = period.from == 0 ? grid_.lanes_top() : grid_.y(period.from, 0);
     const std::int32_t bottom = end_of(period.to);
     const std::string fate =
-        is_of_transaction(period.kind) ? fmt::format(" ({})", legend_text_of(period.kind)) : "";
+        concerns_transaction(period.kind) ? fmt::format(" ({})", legend_text_of(period.kind)) : "";
     picture_.shapes.push_back(
         {.box = {grid_.x(period.lane) - half, top, 2 * half, std::max(bottom - top, 2)},
          .fill = paint_of(period, which),
@@ -223,13 +223,14 @@ void Painter::firsts() {
     for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
         const std::string first = clean(timeline_.lanes[lane].first);
         if (first.empty()) continue;
-        const bool is_of_group =
+        const bool concerns_group =
             std::ranges::any_of(timeline_.periods, [&](const Timeline::Period& period) {
-                return period.lane == lane && period.from == 0 && !is_of_transaction(period.kind);
+                return period.lane == lane && period.from == 0 &&
+                       !concerns_transaction(period.kind);
             });
         picture_.shapes.push_back(text_at(
             {grid_.x(lane), grid_.firsts_top() + kFirstHeight / 2 + 1}, Align::kMiddle,
-            {.says = first, .size = kLabelText, .colour = is_of_group ? kPurpleText : kGreyText},
+            {.says = first, .size = kLabelText, .colour = concerns_group ? kPurpleText : kGreyText},
             {.classes = "first"}));
     }
 }
@@ -243,20 +244,22 @@ void Painter::arrows() {
 }
 
 void Painter::arrow(const Arrangement::Wire& wire, const Route& route) {
-    const Timeline::Arrow& told = *wire.arrow;
-    std::string tooltip = fmt::format(
-        "{} ms {} to {}: {} ({})", milliseconds(told.sent_at, timeline_.time_zero),
-        clean(timeline_.lanes[told.from_lane].name), clean(timeline_.lanes[told.to_lane].name),
-        clean(told.label), to_string(told.fate));
-    if (told.arrived)
-        tooltip += fmt::format(", {} ms", milliseconds(told.arrived_at, timeline_.time_zero));
-    picture_.lines.push_back({.from = route.from,
-                              .to = route.to,
-                              .stroke = wire.style.stroke,
-                              .head = wire.style.head,
-                              .tag = tag_of(told.sent, std::string(wire.style.classes), tooltip)});
-    if (told.fate == Timeline::Fate::kLost) cross(route.to);
-    if (told.fate == Timeline::Fate::kRepeated) {
+    const Timeline::Arrow& reported = *wire.arrow;
+    std::string tooltip =
+        fmt::format("{} ms {} to {}: {} ({})", milliseconds(reported.sent_at, timeline_.time_zero),
+                    clean(timeline_.lanes[reported.from_lane].name),
+                    clean(timeline_.lanes[reported.to_lane].name), clean(reported.label),
+                    to_string(reported.fate));
+    if (reported.arrived)
+        tooltip += fmt::format(", {} ms", milliseconds(reported.arrived_at, timeline_.time_zero));
+    picture_.lines.push_back(
+        {.from = route.from,
+         .to = route.to,
+         .stroke = wire.style.stroke,
+         .head = wire.style.head,
+         .tag = tag_of(reported.sent, std::string(wire.style.classes), tooltip)});
+    if (reported.fate == Timeline::Fate::kLost) cross(route.to);
+    if (reported.fate == Timeline::Fate::kRepeated) {
         // A repeated message is drawn with a double line.
         const std::int32_t off = 3;
         picture_.lines.push_back({.from = {route.from.x, route.from.y + off},
@@ -279,9 +282,9 @@ void Painter::dots() {
     constexpr std::int32_t kRadius = 3;
     for (std::size_t at = 0; at < routes_.of_wire.size(); ++at) {
         const Arrangement::Wire& wire = arrangement_.wires()[at];
-        const Timeline::Arrow& told = *wire.arrow;
-        if (!arrangement_.flags_of(told.from_row, told.from_lane).empty()) continue;
-        const std::int32_t x = grid_.x(told.from_lane);
+        const Timeline::Arrow& reported = *wire.arrow;
+        if (!arrangement_.flags_of(reported.from_row, reported.from_lane).empty()) continue;
+        const std::int32_t x = grid_.x(reported.from_lane);
         const std::int32_t y = routes_.of_wire[at].from.y;
         picture_.shapes.push_back({.outline = Outline::kCircle,
                                    .box = {x - kRadius, y - kRadius, 2 * kRadius, 2 * kRadius},

@@ -56,7 +56,7 @@ private:
     const Grid& grid_;
     const Routes& routes_;
     Picture picture_;
-    std::set<std::uint64_t> told_;  // The events whose id an element already uses.
+    std::set<std::uint64_t> reported_;  // The events whose id an element already uses.
 };
 
 /// Returns a shape that contains only text. The text is centred vertically on `at`. Depending on

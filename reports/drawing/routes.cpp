@@ -46,7 +46,7 @@ using Wire = Arrangement::Wire;
 
 constexpr std::int32_t kShortLabel = 80;
 constexpr std::int32_t kStep = 6;
-constexpr int kStepsMost = 60;
+constexpr int kMaxSteps = 60;
 
 class Router {
 public:
@@ -176,7 +176,7 @@ std::optional<Box> Router::place_on(const Wire& wire, const Route& route,
                    width, kLabelHeight};
     };
     for (const bool over_lanes : {false, true}) {
-        for (int step = 0; step < kStepsMost; ++step) {
+        for (int step = 0; step < kMaxSteps; ++step) {
             const std::int32_t off = (step + 1) / 2 * kStep;
             const std::int32_t x = middle + (step % 2 == 1 ? off : -off);
             if (x < left || x > right) continue;

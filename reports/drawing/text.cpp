@@ -150,9 +150,9 @@ std::string fitted(std::string_view text, std::int32_t size, FontWeight weight,
 }
 
 std::vector<std::string> wrapped(std::string_view text, std::int32_t size, FontWeight weight,
-                                 std::int32_t width, std::size_t lines_most) {
+                                 std::int32_t width, std::size_t max_lines) {
     std::vector<std::string> lines;
-    while (!text.empty() && lines.size() + 1 < lines_most) {
+    while (!text.empty() && lines.size() + 1 < max_lines) {
         std::size_t taken = std::min(text.find(' '), text.size());
         while (taken < text.size()) {
             const std::size_t next = std::min(text.find(' ', taken + 1), text.size());

@@ -33,8 +33,8 @@ std::string clean(std::string_view text);
 std::string fitted(std::string_view text, std::int32_t size, FontWeight weight, std::int32_t width);
 
 /// Wraps the text between words into lines that are no wider than `width`. If the text needs more
-/// than `lines_most` lines, the last line is truncated.
+/// than `max_lines` lines, the last line is truncated.
 std::vector<std::string> wrapped(std::string_view text, std::int32_t size, FontWeight weight,
-                                 std::int32_t width, std::size_t lines_most);
+                                 std::int32_t width, std::size_t max_lines);
 
 }  // namespace assize::reports

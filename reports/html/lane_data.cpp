@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/periods.h"
 #include "reports/timeline/process_spans.h"

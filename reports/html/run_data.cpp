@@ -22,20 +22,20 @@ using Json = nlohmann::ordered_json;
 Json steps_json(const Story& story, const EventLog& log, const Describer& describer) {
     Json steps = Json::array();
     for (const StoryStep& step : story.steps) {
-        Json told{{"time", story_time(step.at_ns)}, {"sentence", step.sentence}};
+        Json reported{{"time", story_time(step.at_ns)}, {"sentence", step.sentence}};
         if (!step.events.empty()) {
             const std::size_t index = *log.find(step.events.front());
             Json changes = Json::array();
             for (const StateChange& each : changes_of(log, index, describer.partition_of(index)))
                 changes.push_back({each.what, each.before, each.after});
-            told.update(Json{{"id", step.events.front().value()},
-                             {"index", index},
-                             {"at", log[index].at.since_origin().nanoseconds()},
-                             {"who", describer.who(index)},
-                             {"line", describer.line(index)},
-                             {"changes", changes}});
+            reported.update(Json{{"id", step.events.front().value()},
+                                 {"index", index},
+                                 {"at", log[index].at.since_origin().nanoseconds()},
+                                 {"who", describer.who(index)},
+                                 {"line", describer.line(index)},
+                                 {"changes", changes}});
         }
-        steps.push_back(told);
+        steps.push_back(reported);
     }
     return steps;
 }
@@ -131,7 +131,7 @@ Json properties_data(const checkers::Verdict& verdict) {
         const checkers::PropertyRow* row = checkers::find_property(each.name);
         all.push_back({{"name", each.name},
                        {"meaning", row ? row->meaning : ""},
-                       {"promised", each.promise == checkers::Promise::kPromised},
+                       {"promised", each.guaranteed == checkers::Guaranteed::kYes},
                        {"reason", each.reason},
                        {"caveat", each.caveat ? caveat_label(*each.caveat) : ""},
                        {"caveats", caveats},

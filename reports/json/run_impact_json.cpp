@@ -56,15 +56,15 @@ static void members(JsonMembers& json, checkers::Obstacle& obstacle) {
     json.required("times", obstacle.times);
 }
 
-static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
-    json.required("principal", refusal.principal);
-    json.required("operation", refusal.operation);
-    json.required("resource", refusal.resource);
-    json.required("reason", refusal.reason);
-    json.required("remedy", refusal.remedy);
-    json.required("times", refusal.times);
-    json.required("first", refusal.first);
-    json.optional("has_command", refusal.has_command, refusal.has_command);
+static void members(JsonMembers& json, checkers::AccessRejection& rejection) {
+    json.required("principal", rejection.principal);
+    json.required("operation", rejection.operation);
+    json.required("resource", rejection.resource);
+    json.required("reason", rejection.reason);
+    json.required("remedy", rejection.fix);
+    json.required("times", rejection.times);
+    json.required("first", rejection.first);
+    json.optional("has_command", rejection.has_command, rejection.has_command);
 }
 
 static void members(JsonMembers& json, checkers::KeySetting& setting) {
@@ -82,7 +82,7 @@ static void members(JsonMembers& json, checkers::ClientError& error) {
     json.required("settings", error.settings);
     json.required("times", error.times);
     json.required("first", error.first);
-    json.required("refusal", error.is_refusal);
+    json.required("refusal", error.is_rejection);
     json.optional("kind", error.kind, error.kind != checkers::ClientErrorKind::kOther);
 }
 
@@ -187,7 +187,7 @@ void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.optional("rebalances", run_impact.rebalances);
     json.optional("throughput", run_impact.throughput);
     json.optional("throttled", run_impact.throttled);
-    json.optional("refusals", run_impact.refusals);
+    json.optional("refusals", run_impact.rejections);
     json.optional("obstacles", run_impact.obstacles);
     json.optional("client_errors", run_impact.client_errors);
     json.optional("restarting_nodes", run_impact.restarting_nodes);

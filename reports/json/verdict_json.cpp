@@ -26,10 +26,10 @@ void schema_member(JsonMembers& json) {
         schema, kVerdictSchema));
 }
 
-void promise_member(JsonMembers& json, checkers::Promise& promise) {
-    bool is_promised = promise == checkers::Promise::kPromised;
-    json.required("promised", is_promised);
-    promise = is_promised ? checkers::Promise::kPromised : checkers::Promise::kNone;
+void guarantee_member(JsonMembers& json, checkers::Guaranteed& guaranteed) {
+    bool is_guaranteed = guaranteed == checkers::Guaranteed::kYes;
+    json.required("promised", is_guaranteed);
+    guaranteed = is_guaranteed ? checkers::Guaranteed::kYes : checkers::Guaranteed::kNo;
 }
 
 // Writes or reads a witness as parallel lists, one for each field of its steps.
@@ -106,7 +106,7 @@ static void members(JsonMembers& json, checkers::SubjectRange& subject) {
 
 static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.required("name", property.name);
-    promise_member(json, property.promise);
+    guarantee_member(json, property.guaranteed);
     json.required("status", property.status);
     json.optional("reason", property.reason);
     json.optional("summary", property.summary);
@@ -156,7 +156,7 @@ static void members(JsonMembers& json, checkers::GroupCause& cause) {
     json.required("records", cause.records);
     json.required("kind", cause.kind);
     json.required("cause", cause.cause);
-    promise_member(json, cause.promise);
+    guarantee_member(json, cause.guaranteed);
     witness_members(json, cause.witness);
 }
 
@@ -255,7 +255,7 @@ static void members(JsonMembers& json, checkers::StepPair& pair) {
 static void members(JsonMembers& json, checkers::RealGroup& group) {
     json.required("group", group.group);
     json.required("members", group.members);
-    json.required("members_most", group.members_most);
+    json.required("members_most", group.max_members);
     json.required("rebalances", group.rebalances);
     json.required("committed", group.committed);
     json.required("lag", group.lag);

@@ -21,8 +21,8 @@ namespace {
 
 using nlohmann::ordered_json;
 
-constexpr int kLiveEventsOfKindMost = 50;
-constexpr std::size_t kLiveLinesMost = 12;
+constexpr int kMaxLiveEventsOfKind = 50;
+constexpr std::size_t kMaxLiveLines = 12;
 
 /// Returns a JSON object for each event whose id is greater than `after`. If a kind has too many
 /// events, its oldest events are omitted, and their number is added to `skipped`.
@@ -32,7 +32,7 @@ ordered_json live_event_rows(const EventLog& log, std::uint64_t after, std::int6
     const Describer describer(log);
     std::map<std::string_view, int> of_kind;
     for (std::size_t i = log.size(); i-- > 0 && log[i].id.value() > after;) {
-        if (++of_kind[log.kind_of(i)] > kLiveEventsOfKindMost) {
+        if (++of_kind[log.kind_of(i)] > kMaxLiveEventsOfKind) {
             skipped += 1;
             continue;
         }
@@ -110,7 +110,7 @@ std::string live_timeline_json(const LiveTimeline& timeline, std::uint64_t after
     ordered_json& plots = json["plots"];
     for (const auto& [plot, lines] : outline.plots) {
         for (const auto& [name, values] : lines) {
-            if (plots[plot].size() < kLiveLinesMost) plots[plot][name] = values;
+            if (plots[plot].size() < kMaxLiveLines) plots[plot][name] = values;
         }
     }
     using Health = LiveTimeline::Health;

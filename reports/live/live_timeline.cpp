@@ -5,23 +5,31 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 
 namespace {
 
-constexpr std::string_view kLiveKinds[] = {
-    model::FaultBegan::kName,         model::FaultEnded::kName,
-    model::OperatorAnswered::kName,   sim::ProcessStarted::kName,
-    sim::ProcessDied::kName,          sim::ProcessPaused::kName,
-    sim::ProcessResumed::kName,       model::NodeFailed::kName,
-    model::LogDirectoryFailed::kName, model::ControllerActivated::kName,
-    model::ControllerResigned::kName, model::BrokerFencingChanged::kName,
-    model::TopicCreated::kName,       model::TopicDeleted::kName,
-    model::ConfigChanged::kName,      model::PartitionChanged::kName,
-    model::LogTruncated::kName,       model::GroupStateChanged::kName};
+constexpr std::string_view kLiveKinds[] = {model::FaultBegan::kName,
+                                           model::FaultEnded::kName,
+                                           model::OperatorRequestEnded::kName,
+                                           sim::ProcessStarted::kName,
+                                           sim::ProcessDied::kName,
+                                           sim::ProcessPaused::kName,
+                                           sim::ProcessResumed::kName,
+                                           model::NodeFailed::kName,
+                                           model::LogDirectoryFailed::kName,
+                                           model::ControllerActivated::kName,
+                                           model::ControllerResigned::kName,
+                                           model::BrokerFencingChanged::kName,
+                                           model::TopicCreated::kName,
+                                           model::TopicDeleted::kName,
+                                           model::ConfigChanged::kName,
+                                           model::PartitionChanged::kName,
+                                           model::LogTruncated::kName,
+                                           model::GroupStateChanged::kName};
 
 bool is_about_internal_topic(const sim::Event& event, const sim::Trace& trace) {
     if (const auto* changed = event.as<model::PartitionChanged>())
@@ -56,7 +64,7 @@ void LiveTimeline::on_event(const sim::Event& event) {
     }
     if (is_about_internal_topic(event, trace_)) return;
     add_event(log_, event, trace_);
-    if (log_.size() >= log_size_most_) forget_old_events();
+    if (log_.size() >= max_log_size_) forget_old_events();
 }
 
 void LiveTimeline::on_process(const sim::Event& event) {
@@ -74,13 +82,14 @@ void LiveTimeline::on_process(const sim::Event& event) {
     show(life.is_down, "down", "down");
 }
 
-void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
+void LiveTimeline::on_partition(const model::PartitionChanged& event) {
     // When Kafka decides whether a partition is under-replicated, it ignores the replicas that a
     // reassignment is adding.
     const PartitionState state{
-        fact.leader, fact.leader && fact.isr.size() + fact.adding.size() < fact.replicas.size()};
-    const std::string name = fmt::format("{}-{}", fact.topic, fact.partition);
-    const auto [known, is_new] = topics_[fact.topic].try_emplace(fact.partition, state);
+        event.leader,
+        event.leader && event.isr.size() + event.adding.size() < event.replicas.size()};
+    const std::string name = fmt::format("{}-{}", event.topic, event.partition);
+    const auto [known, is_new] = topics_[event.topic].try_emplace(event.partition, state);
     if (!is_new) count(name, std::exchange(known->second, state), -1);
     count(name, state, 1);
 }
@@ -103,7 +112,7 @@ void LiveTimeline::count_led_by(const std::string& process, int sign) {
 }
 
 void LiveTimeline::count(const std::string& name, const PartitionState& state, int sign) {
-    constexpr std::size_t kNamedMost = 3;
+    constexpr std::size_t kMaxNamed = 3;
     Health& health = present_health();
     health.under_replicated += state.is_under_replicated ? sign : 0;
     health.offline += state.leader ? 0 : sign;
@@ -117,8 +126,8 @@ void LiveTimeline::count(const std::string& name, const PartitionState& state, i
     if (sign < 0) led.erase(name);
     const SpanKey key{"leads", leader};
     if (led.empty()) return close(key);
-    open(key, led.size() > kNamedMost ? fmt::format("leads {} partitions", led.size())
-                                      : fmt::format("leads {}", fmt::join(led, ", ")));
+    open(key, led.size() > kMaxNamed ? fmt::format("leads {} partitions", led.size())
+                                     : fmt::format("leads {}", fmt::join(led, ", ")));
 }
 
 /// Starts a span at the current time. If the same broker's "leads" span ended at this instant with
@@ -154,7 +163,7 @@ void LiveTimeline::forget_old_events() {
         if (names_host || i + kEventsKept >= log_.size()) kept.add_copy(log_, i);
     }
     log_ = std::move(kept);
-    log_size_most_ = log_.size() + kEventsKept;
+    max_log_size_ = log_.size() + kEventsKept;
 }
 
 }  // namespace assize::reports

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/process_spans.h"
 #include "reports/trace/event_log.h"
 #include "sim/trace.h"
@@ -67,7 +67,7 @@ private:
     };
 
     void on_process(const sim::Event& event);
-    void on_partition(const model::PartitionChanged& fact);
+    void on_partition(const model::PartitionChanged& event);
     /// Returns the entry of `healths_` for the current time, so that the caller can update its
     /// counts.
     Health& present_health();
@@ -84,7 +84,7 @@ private:
     const sim::Trace& trace_;
     std::int64_t now_ = 0;
     EventLog log_;
-    std::size_t log_size_most_ = 2 * kEventsKept;
+    std::size_t max_log_size_ = 2 * kEventsKept;
     std::map<std::string, ProcessLife> lives_;
     std::deque<Span> ended_;
     std::map<SpanKey, Span> open_;

@@ -9,7 +9,7 @@ namespace assize::reports {
 namespace {
 
 constexpr std::size_t kFaultsWithNeighbours = 40;
-constexpr std::int64_t kRecordsOfSubjectMost = 64;
+constexpr std::int64_t kMaxRecordsOfSubject = 64;
 
 /// Selects the events of an excerpt, processing one frame of the trace file at a time.
 class ExcerptChoice {
@@ -46,7 +46,7 @@ public:
         if (is_filtered(frame, next)) {
             filtered = matching(events, *interest_.filter);
             filtered_ += filtered.size();
-            if (next && filtered_ >= interest_.found_most) {
+            if (next && filtered_ >= interest_.max_found) {
                 excerpt.filtered_until = next->first_id - 1;
             }
         }
@@ -82,7 +82,7 @@ private:
         for (const auto& pipeline : verdict.pipelines) {
             for (const auto& cause : pipeline.causes) take(cause.witness, beside);
         }
-        for (const auto& each : verdict.run_impact.refusals) take_around(each.first.value(), 0);
+        for (const auto& each : verdict.run_impact.rejections) take_around(each.first.value(), 0);
         for (const auto& each : verdict.run_impact.client_errors) {
             take_around(each.first.value(), 0);
         }
@@ -95,9 +95,9 @@ private:
     }
 
     void search_for(checkers::SubjectRange subject) {
-        const bool is_of_records = subject.kind == "records" || subject.kind == "send";
-        if (is_of_records && subject.end - subject.begin > kRecordsOfSubjectMost) {
-            subject.end = subject.begin + kRecordsOfSubjectMost;
+        const bool concerns_records = subject.kind == "records" || subject.kind == "send";
+        if (concerns_records && subject.end - subject.begin > kMaxRecordsOfSubject) {
+            subject.end = subject.begin + kMaxRecordsOfSubject;
         }
         // Nearly all events of a partition, group or producer match these three kinds of subjects,
         // so a search would find too many events. We therefore clear the subject's kind. The search
@@ -112,13 +112,13 @@ private:
     bool is_filtered(const TraceFrames::Frame& frame, const TraceFrames::Frame* next) const {
         const auto& filter = interest_.filter;
         if (!filter || frame.first_id <= interest_.after) return false;
-        if (filtered_ >= interest_.found_most) return false;
+        if (filtered_ >= interest_.max_found) return false;
         if (filter->to && frame.from > *filter->to) return false;
         return !filter->from || !next || next->from >= *filter->from;
     }
 
     bool has_subjects(const TraceFrames::Frame& frame, const TraceFrames::Frame* next) const {
-        if (found_ >= interest_.found_most) return false;
+        if (found_ >= interest_.max_found) return false;
         if (!interest_.subjects.empty()) return true;
         const auto step =
             steps_.lower_bound(frame.first_id - std::min(frame.first_id, interest_.far));

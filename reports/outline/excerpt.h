@@ -35,7 +35,7 @@ struct Interest {
     /// The search stops after this many matches. Matches of `subjects` and of `filter` are counted
     /// separately. The current frame of the trace file is always searched to its end, so the result
     /// can have more matches.
-    std::size_t found_most = 50'000;
+    std::size_t max_found = 50'000;
 };
 
 /// The events of a run that were read.

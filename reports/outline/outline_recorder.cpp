@@ -2,20 +2,20 @@
 
 #include <string_view>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/event_words.h"
 
 namespace assize::reports {
 
 namespace {
 
-std::size_t key_events_most(std::string_view kind) {
+std::size_t max_key_events(std::string_view kind) {
     std::size_t most = 0;
     for (const EventGroup& group : all_event_words()) {
         for (const EventWords& words : group.words) {
             if (words.kind != kind || words.scope == Scope::kRecords) continue;
-            if (words.weight == Weight::kMust) return OutlineRecorder::kNeededEventsMost;
-            if (words.weight != Weight::kNone) most = OutlineRecorder::kOtherEventsMost;
+            if (words.weight == Weight::kMust) return OutlineRecorder::kMaxNeededEvents;
+            if (words.weight != Weight::kNone) most = OutlineRecorder::kMaxOtherEvents;
         }
     }
     return most;
@@ -41,10 +41,10 @@ void OutlineRecorder::on_event(const sim::Event& event) {
         auto& lost = outline_.lost_messages;
         if (event.as<model::MessageSent>()) lost.insert(lost.end(), message->value());
         if (event.as<model::MessageReceived>()) lost.erase(message->value());
-        if (lost.size() > kLostMessagesMost) lost.erase(lost.begin());
+        if (lost.size() > kMaxLostMessages) lost.erase(lost.begin());
     }
     const auto [kind, is_new] = kinds_.try_emplace(event.kind.name_hash);
-    if (is_new) kind->second.most = key_events_most(event.kind.name);
+    if (is_new) kind->second.most = max_key_events(event.kind.name);
     if (kind->second.most > 0) keep(event, kind->second);
 }
 

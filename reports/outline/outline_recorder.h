@@ -20,10 +20,10 @@ class OutlineRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// The following constants limit how many events of one kind are kept. If a kind exceeds its
     /// limit, half of the kept events come from the start of the run, and half from the end.
-    /// kNeededEventsMost applies to the kinds that a timeline never omits (Weight::kMust).
-    static constexpr std::size_t kNeededEventsMost = 4000;
-    static constexpr std::size_t kOtherEventsMost = 500;
-    static constexpr std::size_t kLostMessagesMost = 10'000;
+    /// kMaxNeededEvents applies to the kinds that a timeline never omits (Weight::kMust).
+    static constexpr std::size_t kMaxNeededEvents = 4000;
+    static constexpr std::size_t kMaxOtherEvents = 500;
+    static constexpr std::size_t kMaxLostMessages = 10'000;
 
     /// Subscribes to the trace. The outline's event count and last time are always up to date. The
     /// rest of the outline is complete only after the recorder has been destroyed.

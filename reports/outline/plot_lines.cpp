@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 
@@ -48,12 +48,12 @@ void PlotLines::on_event(const sim::Event& event) {
     }
 }
 
-void PlotLines::on_invoked(Client& client, const model::SendInvoked& fact, std::int64_t count) {
+void PlotLines::on_invoked(Client& client, const model::SendInvoked& event, std::int64_t count) {
     if (!sent_) sent_ = line("sends", "sent");
     (*sent_)[step_] += count;
     invoked_ += count;
     // The latency of a send counts from its first invocation.
-    const std::int64_t first = std::max(fact.send, client.invoked_end), end = fact.send + count;
+    const std::int64_t first = std::max(event.send, client.invoked_end), end = event.send + count;
     if (end <= first) return;
     client.invoked_end = end;
     if (!client.sends.empty() && client.sends.rbegin()->second.at_ns == now_ns_) {
@@ -63,10 +63,10 @@ void PlotLines::on_invoked(Client& client, const model::SendInvoked& fact, std::
     }
 }
 
-void PlotLines::on_ended(Client& client, const model::SendEnded& fact, std::int64_t count) {
+void PlotLines::on_ended(Client& client, const model::SendEnded& event, std::int64_t count) {
     static constexpr const char* kOutcomes[] = {"acknowledged", "failed", "unknown"};
-    const auto outcome = static_cast<std::size_t>(fact.outcome);
-    const bool is_acknowledged = fact.outcome == model::SendOutcome::kOk;
+    const auto outcome = static_cast<std::size_t>(event.outcome);
+    const bool is_acknowledged = event.outcome == model::SendOutcome::kOk;
     if (!ended_[outcome]) {
         ended_[outcome] = line("sends", is_acknowledged ? "acknowledged" : "failed or unknown");
         latency_[outcome] = line("latency", kOutcomes[outcome]);
@@ -74,16 +74,17 @@ void PlotLines::on_ended(Client& client, const model::SendEnded& fact, std::int6
     (*ended_[outcome])[step_] += count;
     if (is_acknowledged) acknowledged_ += count;
     for (std::int64_t done = 0, part = 0; done < count; done += part) {
-        auto sends = client.sends.upper_bound(fact.send + done);
+        auto sends = client.sends.upper_bound(event.send + done);
         part = count - done;
-        if (sends != client.sends.end()) part = std::min(part, sends->first - fact.send - done);
+        if (sends != client.sends.end()) part = std::min(part, sends->first - event.send - done);
         if (sends == client.sends.begin()) continue;
         const OpenSends invoked = (--sends)->second;
         part = std::min(part, invoked.open);
         if ((sends->second.open -= part) == 0) client.sends.erase(sends);
         keep_larger(latency_[outcome], now_ns_ - invoked.at_ns);
-        if (!fact.offset) continue;
-        on_offsets(fact.partition, *fact.offset + done, *fact.offset + done + part, invoked.at_ns);
+        if (!event.offset) continue;
+        on_offsets(event.partition, *event.offset + done, *event.offset + done + part,
+                   invoked.at_ns);
     }
 }
 
@@ -188,8 +189,8 @@ void PlotLines::sample_lags() {
 void PlotLines::next_step() {
     sample_lags();
     samples_in_step_ = 0;
-    if (++step_ < kStepsMost) return;
-    step_ = kStepsMost / 2;
+    if (++step_ < kMaxSteps) return;
+    step_ = kMaxSteps / 2;
     step_ns_ *= 2;
     for (auto& [plot, lines] : plots_) {
         const bool counts = is_plot_of_counts(plot);
@@ -199,7 +200,7 @@ void PlotLines::next_step() {
                 const std::int64_t second = values[2 * i + 1];
                 values[i] = counts ? first + second : std::max(first, second);
             }
-            std::fill(values.begin() + kStepsMost / 2, values.end(),
+            std::fill(values.begin() + kMaxSteps / 2, values.end(),
                       counts ? 0 : RunOutline::kNoValue);
         }
     }
@@ -226,9 +227,9 @@ void PlotLines::copy_ended_steps(RunOutline& outline) const {
 PlotLines::Line* PlotLines::line(const char* plot, std::string_view name) {
     auto& lines = plots_[plot];
     const std::string key(name);
-    if (lines.size() == kLinesMost && !lines.contains(key)) return nullptr;
+    if (lines.size() == kMaxLines && !lines.contains(key)) return nullptr;
     const std::int64_t empty = is_plot_of_counts(plot) ? 0 : RunOutline::kNoValue;
-    return &lines.try_emplace(key, kStepsMost, empty).first->second;
+    return &lines.try_emplace(key, kMaxSteps, empty).first->second;
 }
 
 void PlotLines::keep_larger(Line* values, std::int64_t value) const {

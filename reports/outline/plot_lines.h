@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/trace/run_outline.h"
 #include "sim/trace.h"
 
@@ -19,14 +19,14 @@ namespace assize::reports {
 /// value for each time step. Lag is sampled at the end of each step, and end-to-end latency is
 /// measured on a sample of the records.
 ///
-/// When a line would exceed kStepsMost values, the time step doubles, and adjacent values are
+/// When a line would exceed kMaxSteps values, the time step doubles, and adjacent values are
 /// merged in pairs. The merged value is the sum if the line counts records, and otherwise the
 /// maximum.
 class PlotLines {
 public:
-    static constexpr std::size_t kStepsMost = 512;
+    static constexpr std::size_t kMaxSteps = 512;
     /// The maximum number of lines in a plot. Once a plot has this many, new lines are ignored.
-    static constexpr std::size_t kLinesMost = 128;
+    static constexpr std::size_t kMaxLines = 128;
 
     /// Requires: the trace outlives this object.
     explicit PlotLines(const sim::Trace& trace) : trace_(trace) {}
@@ -77,8 +77,8 @@ private:
         Reader* group = nullptr;
     };
 
-    void on_invoked(Client& client, const model::SendInvoked& fact, std::int64_t count);
-    void on_ended(Client& client, const model::SendEnded& fact, std::int64_t count);
+    void on_invoked(Client& client, const model::SendInvoked& event, std::int64_t count);
+    void on_ended(Client& client, const model::SendEnded& event, std::int64_t count);
     void on_offsets(std::string_view name, std::int64_t begin, std::int64_t end,
                     std::int64_t invoked_ns);
     void on_read(Reader& reader, std::string_view name, std::string_view partition,

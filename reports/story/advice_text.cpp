@@ -100,10 +100,10 @@ std::string result_in_words(const checkers::Advice& advice) {
 }
 
 std::string change_in_words(const checkers::Advice& advice, std::vector<std::string> where) {
-    constexpr std::size_t kNamesMost = 3;
-    if (where.size() > kNamesMost) {
-        where[kNamesMost] = count_of(std::ssize(where) - std::int64_t{kNamesMost}, "other");
-        where.resize(kNamesMost + 1);
+    constexpr std::size_t kMaxNames = 3;
+    if (where.size() > kMaxNames) {
+        where[kMaxNames] = count_of(std::ssize(where) - std::int64_t{kMaxNames}, "other");
+        where.resize(kMaxNames + 1);
     }
     if (advice.key == "members")
         return fmt::format("Run {} with {} members instead of {}.", listed(where), advice.proposed,
@@ -203,11 +203,12 @@ void add_other_advice(std::vector<AdviceText>& all, const RunSummary& run,
     using checkers::ClientErrorKind;
     const checkers::RunImpact& impact = run.verdict.run_impact;
     const std::size_t count = all.size();
-    if (!impact.refusals.empty()) {
+    if (!impact.rejections.empty()) {
         // The fix may end with a command, and the user must not copy a full stop with it.
-        const auto most = std::ranges::max(impact.refusals, {}, &checkers::AccessRefusal::times);
-        std::string fix = as_sentence(most.remedy);
-        if (most.has_command && fix.size() > most.remedy.size()) fix.pop_back();
+        const auto most =
+            std::ranges::max(impact.rejections, {}, &checkers::AccessRejection::times);
+        std::string fix = as_sentence(most.fix);
+        if (most.has_command && fix.size() > most.fix.size()) fix.pop_back();
         if (!fix.empty()) all.push_back({fix, kNotTested});
     }
     for (const checkers::Obstacle* each : main_obstacles(run.verdict, headline)) {
@@ -260,7 +261,7 @@ std::vector<AdviceText> advice_in_words(const RunSummary& run, const Headline& h
     const bool is_redelivery =
         headline.impact && headline.impact->impact == checkers::Impact::kRepeated &&
         headline.about && !headline.about->caveat &&
-        headline.about->promise != checkers::Promise::kPromised &&
+        headline.about->guaranteed != checkers::Guaranteed::kYes &&
         sim::find_by(run.verdict.groups, headline.impact->group, &checkers::GroupSummary::group);
     if (is_redelivery) {
         all.push_back(

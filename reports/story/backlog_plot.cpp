@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 

@@ -6,11 +6,11 @@
 #include <iterator>
 #include <sstream>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/fault_forms.h"
 #include "reports/words/sentences.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 
@@ -20,7 +20,7 @@ namespace {
 /// Marks the leader of the partition.
 std::string with_list_in_words(const std::string& text, const StoryEvents::Fault& fault,
                                const std::string& leader, const std::string& partition) {
-    constexpr std::size_t kNamesMost = 5;
+    constexpr std::size_t kMaxNames = 5;
     std::istringstream words(text);
     std::vector<std::string> names{std::istream_iterator<std::string>(words), {}};
     const auto is_target = [&](const std::string& name) {
@@ -29,9 +29,9 @@ std::string with_list_in_words(const std::string& text, const StoryEvents::Fault
     };
     if (names.empty() || !std::ranges::all_of(names, is_target)) return text;
     std::ranges::replace(names, leader, fmt::format("{} (the leader of {})", leader, partition));
-    if (names.size() > kNamesMost) {
-        const std::string others = fmt::format("{} others", names.size() - kNamesMost + 1);
-        names.resize(kNamesMost - 1);
+    if (names.size() > kMaxNames) {
+        const std::string others = fmt::format("{} others", names.size() - kMaxNames + 1);
+        names.resize(kMaxNames - 1);
         names.push_back(others);
     }
     return listed(names);

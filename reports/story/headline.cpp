@@ -156,9 +156,9 @@ void name_impact(Headline& headline, const Verdict& verdict) {
     // A number of rejections or elections does not say how the service has suffered.
     if (impact.of == verdict.run_impact.sent && impact.records == impact.of) return;
     for (const Lead& each : leads_of(verdict)) {
-        const bool is_told = each.kind == Lead::Kind::kFailedSends &&
-                             impact.records == failed_sends(verdict.run_impact);
-        if (each.is_disruption() && !is_told)
+        const bool is_reported = each.kind == Lead::Kind::kFailedSends &&
+                                 impact.records == failed_sends(verdict.run_impact);
+        if (each.is_disruption() && !is_reported)
             headline.sentence += "; " + disruption_in_words(each, verdict.run_impact);
     }
 }

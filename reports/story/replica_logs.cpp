@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 

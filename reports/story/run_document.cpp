@@ -17,7 +17,7 @@ namespace {
 constexpr auto kDetail = Document::Level::kDetail;
 
 void add_notes(Document& document, const RunSummary& run) {
-    constexpr std::size_t kNotesMost = 3;
+    constexpr std::size_t kMaxNotes = 3;
     document.heading("Notes");
     for (const checkers::MissingCheck& each : run.verdict.missing_checks) {
         document.paragraph(as_sentence("Assize did not check " + each.sentence));
@@ -26,8 +26,8 @@ void add_notes(Document& document, const RunSummary& run) {
         if (!lines.empty()) document.code("", lines);
     }
     for (std::size_t i = 0; i < run.notes.size(); ++i) {
-        if (i == kNotesMost) {
-            const auto more = static_cast<std::int64_t>(run.notes.size() - kNotesMost);
+        if (i == kMaxNotes) {
+            const auto more = static_cast<std::int64_t>(run.notes.size() - kMaxNotes);
             document.paragraph(fmt::format("-v prints {}.", count_of(more, "more note")));
             document.heading("More notes", kDetail);
         }
@@ -86,7 +86,7 @@ void add_guarantees(Document& document, const checkers::Verdict& verdict) {
     std::int64_t not_exercised = 0;
     std::vector<Document::Row> rows;
     for (const checkers::PropertyVerdict& each : verdict.properties) {
-        const bool applies = each.promise == checkers::Promise::kPromised;
+        const bool applies = each.guaranteed == checkers::Guaranteed::kYes;
         held += applies && each.status == Status::kHeld;
         not_exercised += applies && each.status == Status::kVacuous;
         if (each.status != Status::kViolated && each.status != Status::kUndecided) continue;

@@ -24,8 +24,8 @@ using checkers::RunImpact;
 /// Collects the paragraphs about clients. No sentence appears twice.
 class ClientParagraphs {
 public:
-    ClientParagraphs(const checkers::Verdict& verdict, std::string_view told)
-        : verdict_(verdict), impact_(verdict.run_impact), told_(told) {}
+    ClientParagraphs(const checkers::Verdict& verdict, std::string_view reported)
+        : verdict_(verdict), impact_(verdict.run_impact), reported_(reported) {}
 
     std::vector<std::string> all() {
         add_rejections();
@@ -47,12 +47,12 @@ public:
     }
 
 private:
-    static constexpr std::size_t kOfOneKindMost = 3;
+    static constexpr std::size_t kMaxOfOneKind = 3;
     /// If a run has fewer acknowledged records than this, its rates are not meaningful.
     static constexpr std::int64_t kRecordsOfLoad = 10'000;
 
-    bool is_told(std::string_view clause) const {
-        return !clause.empty() && is_said_in(told_, clause);
+    bool is_reported(std::string_view clause) const {
+        return !clause.empty() && is_said_in(reported_, clause);
     }
 
     /// Starts a paragraph.
@@ -63,9 +63,9 @@ private:
     }
 
     void append(std::string_view clause) {
-        if (clause.empty() || is_told(clause)) return;
+        if (clause.empty() || is_reported(clause)) return;
         paragraphs_.back() += (paragraphs_.back().empty() ? "" : " ") + as_sentence(clause);
-        told_ += as_sentence(clause);
+        reported_ += as_sentence(clause);
     }
 
     void add_rest(std::size_t count, std::size_t most, std::string_view thing) {
@@ -75,13 +75,13 @@ private:
     }
 
     void add_rejections() {
-        std::vector<checkers::AccessRefusal> all = impact_.refusals;
-        sim::stable_sort(all, std::greater(), &checkers::AccessRefusal::times);
-        for (std::size_t i = 0; i < std::min(all.size(), kOfOneKindMost); ++i) {
-            if (is_told(all[i].reason)) continue;
+        std::vector<checkers::AccessRejection> all = impact_.rejections;
+        sim::stable_sort(all, std::greater(), &checkers::AccessRejection::times);
+        for (std::size_t i = 0; i < std::min(all.size(), kMaxOfOneKind); ++i) {
+            if (is_reported(all[i].reason)) continue;
             add(fmt::format("{} ({})", all[i].reason, count_of(all[i].times, "time")));
         }
-        add_rest(all.size(), kOfOneKindMost, "more rejection");
+        add_rest(all.size(), kMaxOfOneKind, "more rejection");
     }
 
     void add_outage(const std::optional<checkers::ClientOutage>& outage, const char* words) {
@@ -93,7 +93,7 @@ private:
         const bool is_cause_a_wait = is_explained_by(waits, *outage);
         if (!is_cause_a_wait) append(outage->cause);
         for (const checkers::Outage* each : waits) {
-            if (outage->kind && !(is_told(each->cause) && is_told(each->what)))
+            if (outage->kind && !(is_reported(each->cause) && is_reported(each->what)))
                 append(in_words(*each));
         }
     }
@@ -106,8 +106,8 @@ private:
             return;
         std::set<checkers::OutageKind> kinds;
         for (const checkers::Outage& each : impact_.cluster_outages) {
-            if (!kinds.insert(each.kind).second || kinds.size() > kOfOneKindMost) continue;
-            if (!is_told(each.cause)) add(in_words(each));
+            if (!kinds.insert(each.kind).second || kinds.size() > kMaxOfOneKind) continue;
+            if (!is_reported(each.cause)) add(in_words(each));
         }
     }
 
@@ -120,7 +120,7 @@ private:
             if (each.call == "send" && each.error == error) causes.insert(each.cause);
         }
         const bool is_new =
-            causes.size() == 1 && !causes.begin()->empty() && !is_told(*causes.begin());
+            causes.size() == 1 && !causes.begin()->empty() && !is_reported(*causes.begin());
         return is_new ? ", because " + *causes.begin() : "";
     }
 
@@ -157,7 +157,7 @@ private:
             // authorization. Skip such an error, unless it has a cause that has not been mentioned
             // yet.
             const bool is_covered = first.call == "send" || first.error.ends_with("TION_FAILED");
-            if (first.cause.empty() ? is_covered : is_told(first.cause)) continue;
+            if (first.cause.empty() ? is_covered : is_reported(first.cause)) continue;
             std::set<std::string> clients;
             std::int64_t times = 0;
             for (const checkers::ClientError& each : impact_.client_errors) {
@@ -172,24 +172,23 @@ private:
                             first.error, first.cause.empty() ? "" : ", because ", first.cause);
             if (!sim::contains(clauses, clause)) clauses.push_back(clause);
         }
-        for (std::size_t i = 0; i < std::min(clauses.size(), kOfOneKindMost); ++i) add(clauses[i]);
-        add_rest(clauses.size(), kOfOneKindMost, "more error");
+        for (std::size_t i = 0; i < std::min(clauses.size(), kMaxOfOneKind); ++i) add(clauses[i]);
+        add_rest(clauses.size(), kMaxOfOneKind, "more error");
     }
 
     void add_summaries() {
-        constexpr std::size_t kSummariesMost = 8;
+        constexpr std::size_t kMaxSummaries = 8;
         std::vector<SummaryText> all = summaries_of(verdict_);
         if (verdict_.clients)
             std::ranges::move(in_words(*verdict_.clients),
                               inserter(all, all.begin() + std::ssize(verdict_.deliveries)));
-        for (std::size_t i = 0; i < std::min(all.size(), kSummariesMost); ++i) {
+        for (std::size_t i = 0; i < std::min(all.size(), kMaxSummaries); ++i) {
             add(all[i].text);
             const std::vector<std::string>& causes = all[i].causes;
-            for (std::size_t j = 0; j < std::min(causes.size(), kOfOneKindMost); ++j)
-                add(causes[j]);
-            add_rest(causes.size(), kOfOneKindMost, "more cause");
+            for (std::size_t j = 0; j < std::min(causes.size(), kMaxOfOneKind); ++j) add(causes[j]);
+            add_rest(causes.size(), kMaxOfOneKind, "more cause");
         }
-        add_rest(all.size(), kSummariesMost, "more result");
+        add_rest(all.size(), kMaxSummaries, "more result");
     }
 
     void add_latency() {
@@ -239,14 +238,15 @@ private:
 
     const checkers::Verdict& verdict_;
     const RunImpact& impact_;
-    std::string told_;
+    std::string reported_;
     std::vector<std::string> paragraphs_;
 };
 
 }  // namespace
 
-std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told) {
-    return ClientParagraphs(verdict, told).all();
+std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict,
+                                         std::string_view reported) {
+    return ClientParagraphs(verdict, reported).all();
 }
 
 std::vector<std::string> main_errors(const checkers::Verdict& verdict) {
@@ -258,21 +258,21 @@ std::vector<std::string> main_errors(const checkers::Verdict& verdict) {
 std::vector<const checkers::Outage*> waits_during(const RunImpact& run_impact,
                                                   const checkers::ClientOutage& outage) {
     using checkers::OutageKind;
-    constexpr std::size_t kWaitsMost = 3;
+    constexpr std::size_t kMaxWaits = 3;
     std::vector<const checkers::Outage*> waits;
     for (const checkers::Outage& each : run_impact.cluster_outages) {
         const bool overlaps =
             each.longest.from < outage.span.to && outage.span.from < each.longest.to;
-        const bool is_of_partition =
+        const bool concerns_partition =
             each.kind >= OutageKind::kNoLeader && each.kind <= OutageKind::kStalledIsr;
         // While a partition has no owner, its own state makes no difference.
-        if (is_of_partition && each.longest.to + checkers::kOrdinaryFailover < outage.span.to &&
+        if (concerns_partition && each.longest.to + checkers::kOrdinaryFailover < outage.span.to &&
             (outage.kind == OutageKind::kDeadMember || outage.kind == OutageKind::kRebalance))
             continue;
         const bool is_relevant =
-            is_of_partition ? each.subject == outage.partition
-                            : each.kind == outage.kind || each.kind == OutageKind::kNoController;
-        if (overlaps && is_relevant && waits.size() < kWaitsMost) waits.push_back(&each);
+            concerns_partition ? each.subject == outage.partition
+                               : each.kind == outage.kind || each.kind == OutageKind::kNoController;
+        if (overlaps && is_relevant && waits.size() < kMaxWaits) waits.push_back(&each);
     }
     sim::stable_sort(waits, {}, [](const checkers::Outage* each) { return each->longest.from; });
     return waits;

@@ -8,9 +8,10 @@
 namespace assize::reports {
 
 /// Returns paragraphs that describe what the clients saw: outages and their causes, errors, the
-/// results of groups and pipelines, and latencies. Unremarkable numbers are omitted. `told` is the
-/// text that the reader has already seen. Causes that appear in `told` are not repeated.
-std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told);
+/// results of groups and pipelines, and latencies. Unremarkable numbers are omitted. `reported` is
+/// the text that the reader has already seen. Causes that appear in `reported` are not repeated.
+std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict,
+                                         std::string_view reported);
 
 /// Returns the first paragraph of seen_by_clients() that is about a rejection or an error. The list
 /// is empty if there is no such paragraph.

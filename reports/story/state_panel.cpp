@@ -6,12 +6,12 @@
 #include <functional>
 #include <map>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/story/replica_logs.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 
@@ -56,8 +56,8 @@ private:
     using Chip = StatePanel::Chip;
     // The cells of one column, each with the name of its row.
     using Cells = std::vector<std::pair<std::string, Cell>>;
-    static constexpr std::size_t kChipsMost = 3;
-    static constexpr std::size_t kRowsMost = 5;
+    static constexpr std::size_t kMaxChips = 3;
+    static constexpr std::size_t kMaxRows = 5;
 
     std::vector<std::size_t> witnessed(std::initializer_list<std::string_view> kinds) const {
         std::vector<std::size_t> found;
@@ -104,11 +104,11 @@ private:
             for (auto& [name, cell] : cells_after(moment)) {
                 auto row = std::ranges::find(panel.rows, name, &StatePanel::Row::name);
                 if (row == panel.rows.end()) {
-                    if (panel.rows.size() == kRowsMost) continue;
+                    if (panel.rows.size() == kMaxRows) continue;
                     row = panel.rows.insert(row, {name, std::vector<Cell>(moments.size())});
                 }
-                if (cell.chips.size() > kChipsMost)
-                    cell.chips.erase(cell.chips.begin(), cell.chips.end() - kChipsMost);
+                if (cell.chips.size() > kMaxChips)
+                    cell.chips.erase(cell.chips.begin(), cell.chips.end() - kMaxChips);
                 row->cells[panel.moments.size()] = std::move(cell);
             }
             panel.moments.push_back(caption_of(moment));

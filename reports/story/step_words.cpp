@@ -2,12 +2,12 @@
 
 #include <variant>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/fill.h"
 #include "reports/words/sentences.h"
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 
@@ -28,13 +28,13 @@ struct StepWords {
     StepRank rank = StepRank::kMajor;
 };
 
-constexpr StepRank kUntold = StepRank::kNever;
+constexpr StepRank kUnreported = StepRank::kNever;
 constexpr StepRank kMinor = StepRank::kMinor;
 constexpr StepRank kContinues = StepRank::kContinues;
 
 constexpr StepWords kStepSentences[] = {
     // Producers.
-    {"", StepKind::kFirstRequest, "", kUntold},
+    {"", StepKind::kFirstRequest, "", kUnreported},
     {model::SendInvoked::kName, "", "{who} sends record {value} with acks={acks:acks}", kMinor},
     {model::SendEnded::kName, StepKind::kSentWithoutAcks, "{who} counts the record as sent",
      kContinues},
@@ -45,7 +45,7 @@ constexpr StepWords kStepSentences[] = {
     {model::SendEnded::kName, "", "the send of record {value} fails[ with {error}]"},
     {model::ProducerBatchRetried::kName, "",
      "the request of {who} fails with {error}, so it retries"},
-    {model::AnswerInvented::kName, "", "a fault makes {who} respond to {api} with {error}"},
+    {model::ResponseInvented::kName, "", "a fault makes {who} respond to {api} with {error}"},
     // Logs and replicas.
     {model::BatchAppended::kName, StepKind::kCommitMarker,
      "{who} writes a commit marker to {of} at offset {base}"},
@@ -201,7 +201,8 @@ constexpr StepWords kStepSentences[] = {
     {model::ProcessingFailed::kName, "", "{who} fails to process offset {offset} of {partition}"},
     {model::OffsetReset::kName, "",
      "the committed offset of {partition} changes[ from {from}] to {to}"},
-    {model::OperatorAnswered::kName, "action=reset_offsets", "the reset is rejected. {message}"},
+    {model::OperatorRequestEnded::kName, "action=reset_offsets",
+     "the reset is rejected. {message}"},
     {"share_record_delivered", "",
      "{who} receives offset {offset} of {partition}, with the delivery count {count}"},
     {"share_record_acknowledged", "",

@@ -6,14 +6,14 @@
 #include <cstdlib>
 #include <map>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/story/fault_words.h"
 #include "reports/story/replica_logs.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/story/step_words.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -48,7 +48,7 @@ public:
             model::role_of_process(candidates_.back().step.process) ==
                 model::ProcessRole::kFinalReader)
             candidates_.pop_back();
-        while (candidates_.size() > Story::kStepsMost) shorten();
+        while (candidates_.size() > Story::kMaxSteps) shorten();
         for (Candidate& each : candidates_) story.steps.push_back(std::move(each.step));
         if (story.steps.empty() || story.steps.front().at_ns >= 0) return;
         story.about_steps += story.about_steps.empty() ? "" : " ";
@@ -57,7 +57,7 @@ public:
 
 private:
     using Fault = StoryEvents::Fault;
-    static constexpr std::size_t kActiveFaultsMost = 4;
+    static constexpr std::size_t kMaxActiveFaults = 4;
     static constexpr std::size_t kStepsEnough = 5;
     /// Steps that are closer than this (in nanoseconds) count as simultaneous.
     static constexpr std::int64_t kMoment = 100'000'000;
@@ -177,12 +177,12 @@ private:
         using enum checkers::OutageKind;
         const EventLog& log = events_.log;
         const std::optional<checkers::OutageKind> kind = events_.outage->kind;
-        const bool is_of_group =
+        const bool concerns_group =
             kind == kDeadMember || kind == kRebalance || kind == kNoGroupCoordinator;
         // Real nodes do not show a stalled ISR, but only the client's wait for the leader.
         const bool may_be_stalled = !kind && !run_.verdict.not_checked.empty() &&
                                     events_.outage->longest_request > sim::Duration::zero();
-        const bool is_of_partition =
+        const bool concerns_partition =
             kind == kNoLeader || kind == kBelowMinIsr || kind == kStalledIsr || may_be_stalled;
         if (log.is<model::BrokerFencingChanged>(event)) {
             return events_.describer.flag(&model::BrokerFencingChanged::fenced, event) &&
@@ -190,17 +190,17 @@ private:
                                                    event, &model::BrokerFencingChanged::broker))));
         }
         if (log.is<model::GroupMemberRemoved>(event))
-            return is_of_group &&
+            return concerns_group &&
                    events_.outage->client == "group " + events_.text(event, "group") &&
                    !is_by_replaced_coordinator(event);
         if (log.is<model::ControllerActivated>(event))
             return kind && std::ranges::count(parts_of_outage(), kNoController,
                                               &checkers::Outage::kind) > 0;
-        if (log.is<model::ZkSessionExpired>(event)) return is_of_partition;
+        if (log.is<model::ZkSessionExpired>(event)) return concerns_partition;
         if (events_.describer.partition_of(event) != events_.partition) return false;
         if (log.is<model::PartitionAssigned>(event))
             return events_.outage->activity == checkers::Activity::kRead;
-        return is_of_partition && (log.is<model::BecameLeader>(event) || changes_isr(event));
+        return concerns_partition && (log.is<model::BecameLeader>(event) || changes_isr(event));
     }
 
     /// Adds the events that the recorded causes describe, such as a timeout.
@@ -235,14 +235,14 @@ private:
     /// Returns the outage that the steps describe, or null if they describe no outage. A story
     /// about records that a consumer skipped (for example, because retention deleted them)
     /// describes no outage, because the consumer's outage is not its main point.
-    const checkers::ClientOutage* told_outage() const {
+    const checkers::ClientOutage* reported_outage() const {
         const bool is_background = !headline_.is_about_service && headline_.impact &&
                                    headline_.impact->impact == checkers::Impact::kSkipped;
         return is_background || events_.log.empty() ? nullptr : events_.outage;
     }
 
     void add_outage() {
-        const checkers::ClientOutage* outage = told_outage();
+        const checkers::ClientOutage* outage = reported_outage();
         if (!outage) return;
         const auto& reads = run_.verdict.run_impact.longest_read_outage;
         const bool is_read = reads && outage == &*reads;
@@ -277,7 +277,7 @@ private:
     /// Adds a step for the start of a long outage, unless the story already has a step at about
     /// that time. Usually it has one, namely the fault that caused the outage.
     void add_start_of_outage() {
-        const checkers::ClientOutage* outage = told_outage();
+        const checkers::ClientOutage* outage = reported_outage();
         if (!outage || outage->length() <= kOrdinaryFailover) return;
         const std::int64_t start =
             outage->span.from.since_origin().nanoseconds() - events_.origin_ns;
@@ -297,14 +297,14 @@ private:
         const bool is_stall =
             headline_.impact && headline_.impact->impact >= checkers::Impact::kStuck;
         if (!is_stall && !headline_.is_about_service) return;
-        const auto& refusals = run_.verdict.run_impact.refusals;
-        if (!refusals.empty()) {
-            if (const auto event = events_.log.find(refusals.front().first))
-                add(*event, {as_sentence(refusals.front().reason), StepRank::kMajor});
+        const auto& rejections = run_.verdict.run_impact.rejections;
+        if (!rejections.empty()) {
+            if (const auto event = events_.log.find(rejections.front().first))
+                add(*event, {as_sentence(rejections.front().reason), StepRank::kMajor});
         }
         const auto failures = events_.of(
             {model::NodeFailed::kName, model::KraftFailed::kName, model::ControllerFailed::kName,
-             model::MetadataRefused::kName, model::LogDirectoryFailed::kName});
+             model::MetadataRejected::kName, model::LogDirectoryFailed::kName});
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front()));
     }
 
@@ -315,7 +315,7 @@ private:
         const auto failures = events_.of({model::NodeFailed::kName});
         for (const std::size_t event : events_.of({sim::ProcessDied::kName})) {
             const std::string_view name = events_.log.process_of(event);
-            if (candidates_.size() >= Story::kStepsMost) return;
+            if (candidates_.size() >= Story::kMaxSteps) return;
             if (!is_node(model::role_of_process(name))) continue;
             if (has_only_unneeded_faults(name)) continue;
             const auto is_its_own = [&](std::size_t each) {
@@ -323,13 +323,13 @@ private:
                        std::abs(events_.time(event) - events_.time(each)) < kMoment;
             };
             const auto failure = std::ranges::find_if(failures, is_its_own);
-            const bool is_told = std::ranges::any_of(events_.faults, [&](const Fault& each) {
+            const bool is_reported = std::ranges::any_of(events_.faults, [&](const Fault& each) {
                 return each.stops_targets && each.began < event &&
                        sim::contains(each.targets, name);
             });
-            const std::size_t told = failure == failures.end() ? event : *failure;
-            if (!is_told || told != event)
-                add(told, {event_sentence(events_, told).text, StepRank::kMinor});
+            const std::size_t reported = failure == failures.end() ? event : *failure;
+            if (!is_reported || reported != event)
+                add(reported, {event_sentence(events_, reported).text, StepRank::kMinor});
         }
     }
 
@@ -352,7 +352,7 @@ private:
     bool is_relevant(const checkers::ClientError& error, std::size_t event) const {
         if (headline_.is_about_service) return true;
         if (!headline_.impact) return false;
-        if (headline_.impact->impact >= checkers::Impact::kStuck) return error.is_refusal;
+        if (headline_.impact->impact >= checkers::Impact::kStuck) return error.is_rejection;
         bool is_near = false;
         for (const auto& [each, role] : events_.witness) {
             if (events_.log.process_of(each) != error.client ||
@@ -372,7 +372,8 @@ private:
         for (const checkers::ClientError& each : run_.verdict.run_impact.client_errors) {
             const auto event = events_.log.find(each.first);
             if (!event || !is_relevant(each, *event)) continue;
-            const bool has_cause = each.call == "commit" && !each.cause.empty() && !each.is_refusal;
+            const bool has_cause =
+                each.call == "commit" && !each.cause.empty() && !each.is_rejection;
             const std::string sentence =
                 fmt::format("a {} of {} fails with {}{}", each.call, each.client, each.error,
                             has_cause ? ", because " + each.cause : "");
@@ -419,7 +420,7 @@ private:
             const std::int64_t since_end = fault->ended ? start - events_.time(*fault->ended) : 0;
             return std::pair(std::max<std::int64_t>(since_end, 0), !is_involved);
         });
-        faults.resize(std::min(faults.size(), kActiveFaultsMost));
+        faults.resize(std::min(faults.size(), kMaxActiveFaults));
         return faults;
     }
 

@@ -7,7 +7,7 @@
 #include <cstdlib>
 
 #include "checkers/core/property_table.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/story/caveat_text.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/story/steps.h"
@@ -47,7 +47,7 @@ void add_cause(Sentences& all, const Headline& headline) {
     if (about->caveat) {
         if (!repeats(about->reason, headline.sentence)) add_sentence(all, about->reason);
         all.push_back(caveat_sentence(*about->caveat) + " " + as_sentence(about->caveat->summary));
-    } else if (about->promise == checkers::Promise::kPromised) {
+    } else if (about->guaranteed == checkers::Guaranteed::kYes) {
         add_sentence(all, "this violates the guarantee " + about->name);
     } else if (!about->reason.empty()) {
         add_sentence(all, "Kafka allows this: " + about->reason);
@@ -87,9 +87,9 @@ void add_responsible(Sentences& all, const checkers::Verdict& verdict, const Hea
 void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
     using checkers::Impact;
     for (const checkers::ImpactTotal& each : verdict.run_impact.impacts) {
-        const bool is_told =
+        const bool is_reported =
             &each == headline.impact || (headline.about && each.property == headline.about->name);
-        if (!is_told && each.impact <= Impact::kStuck)
+        if (!is_reported && each.impact <= Impact::kStuck)
             add_sentence(all, "in addition, " + in_words(each));
     }
     std::vector<const checkers::CaveatInfo*> caveats = verdict.caveats();
@@ -266,14 +266,15 @@ Story make_story(const RunSummary& run, const StoryEvents& events) {
         story.reasons = main_errors(run.verdict);
     }
     find_steps(story, run, events);
-    std::string told = fmt::format("{} {}", story.headline.sentence, fmt::join(story.reasons, " "));
-    for (const StoryStep& step : story.steps) told += step.sentence;
+    std::string reported =
+        fmt::format("{} {}", story.headline.sentence, fmt::join(story.reasons, " "));
+    for (const StoryStep& step : story.steps) reported += step.sentence;
     // If the events that show the violation (its witness) are not available, the steps cannot
     // explain the violation. So we show the violation's summary instead.
     const checkers::PropertyVerdict* about = story.headline.about;
-    if (about && events.witness.empty() && !is_said_in(told, about->summary))
+    if (about && events.witness.empty() && !is_said_in(reported, about->summary))
         story.reasons.insert(story.reasons.begin(), as_sentence(about->summary));
-    story.clients = seen_by_clients(run.verdict, told);
+    story.clients = seen_by_clients(run.verdict, reported);
     story.advice = advice_for(run, story.headline);
     add_old_timestamps(story, run.verdict, events);
     add_disk_space(story, events);

@@ -27,9 +27,9 @@ struct StoryStep {
 
 /// The explanation of a run, for a reader who knows Kafka but not Assize. The terminal output, the
 /// picture, the report, the live page and test failure messages all show the same story.
-/// Invariant: there are at most kStepsMost steps, sorted by time.
+/// Invariant: there are at most kMaxSteps steps, sorted by time.
 struct Story {
-    static constexpr std::size_t kStepsMost = 7;
+    static constexpr std::size_t kMaxSteps = 7;
 
     Headline headline;
     std::vector<std::string> reasons = {};  // The cause of the result, and other effects.

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 
@@ -76,7 +76,7 @@ const checkers::ClientOutage* StoryEvents::find_outage(
     } else if (witness.empty()) {
         const bool is_about_records =
             headline.impact && headline.impact->impact != checkers::Impact::kStuck;
-        if (!is_about_records || (is_long && !run_impact.refusals.empty())) return longest;
+        if (!is_about_records || (is_long && !run_impact.rejections.empty())) return longest;
     }
     // If retention deleted records before a consumer read them, there are no events of a violation
     // (no witness) to describe. The story then describes the consumer's read outage instead.

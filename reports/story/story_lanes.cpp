@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <map>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/story/fault_words.h"
 #include "reports/timeline/process_spans.h"
 #include "reports/trace/timeline.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -17,7 +17,7 @@ namespace assize::reports {
 namespace {
 
 /// The maximum number of lanes. A lane that has a step is always shown, even beyond this limit.
-constexpr std::size_t kStoryLanesMost = 8;
+constexpr std::size_t kMaxStoryLanes = 8;
 constexpr std::string_view kClusterLane = "cluster";
 
 /// Returns 0 for a client, and higher numbers for the lanes that come below the clients.
@@ -124,7 +124,7 @@ std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& ver
             lane_named(lanes, is_users ? process : kClusterLane).steps.push_back(i);
     }
     const auto add_if_room = [&](std::string_view name) {
-        if (faults.size() + lanes.size() < kStoryLanesMost) lane_named(lanes, name);
+        if (faults.size() + lanes.size() < kMaxStoryLanes) lane_named(lanes, name);
     };
     const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
     const bool shows_outage = outage && outage->partition == events.partition;

@@ -50,13 +50,13 @@ class TimeAxis {
 public:
     /// Requires: `times` is sorted, and not empty.
     TimeAxis(const std::vector<std::int64_t>& times, bool may_fold) {
-        constexpr std::int64_t kLeastSpan = 20'000'000;
+        constexpr std::int64_t kMinSpan = 20'000'000;
         const std::int64_t whole = times.back() - times.front();
-        std::int64_t span = std::max(whole, kLeastSpan);
+        std::int64_t span = std::max(whole, kMinSpan);
         for (std::size_t i = 1; may_fold && i < times.size(); ++i) {
             const std::int64_t gap = times[i] - times[i - 1];
             const std::int64_t rest = whole - gap;
-            if (gap < 4 * rest || rest < 25 * kLeastSpan) continue;
+            if (gap < 4 * rest || rest < 25 * kMinSpan) continue;
             fold_ = {times[i - 1] + rest / 3, times[i] - rest / 3};
             span = whole - (fold_->second - fold_->first);
         }
@@ -142,12 +142,12 @@ private:
     }
 
     /// Writes wrapped text at (left, y_), and advances y_ past the text.
-    void paragraph(std::int32_t left, const Text& text, std::size_t lines_most,
+    void paragraph(std::int32_t left, const Text& text, std::size_t max_lines,
                    std::int32_t right = kStoryRight) {
         const std::int32_t height = text.size * 14 / 10;
         if (text.says.empty()) return;
         for (std::string& line :
-             wrapped(clean(text.says), text.size, text.weight, right - left, lines_most)) {
+             wrapped(clean(text.says), text.size, text.weight, right - left, max_lines)) {
             label({left, y_, right - left, height},
                   {std::move(line), text.size, text.weight, text.colour, Align::kLeft});
             y_ += height;

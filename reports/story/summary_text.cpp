@@ -118,10 +118,10 @@ std::string outcomes_in_words(const std::vector<checkers::RealTransactions>& all
 
 std::string real_group_in_words(const checkers::RealGroup& group) {
     std::string words = "group " + group.group;
-    if (group.members_most > 0) {
-        words += fmt::format(" had {} ({} at the end) and {}. It",
-                             count_of(group.members_most, "member"), group.members,
-                             count_of(group.rebalances, "rebalance"));
+    if (group.max_members > 0) {
+        words +=
+            fmt::format(" had {} ({} at the end) and {}. It", count_of(group.max_members, "member"),
+                        group.members, count_of(group.rebalances, "rebalance"));
     }
     if (group.committed.empty()) return words + " committed no offsets";
     const auto& [partition, offset] = *group.committed.begin();
@@ -134,13 +134,13 @@ std::string real_group_in_words(const checkers::RealGroup& group) {
 }  // namespace
 
 SummaryText in_words(const checkers::DeliverySummary& summary) {
-    const bool is_of_group = summary.to.empty();
+    const bool concerns_group = summary.to.empty();
     std::string words =
         fmt::format("{}{} reached {} exactly once{}", count_of(summary.once, "record"),
                     summary.from.empty() ? "" : " from " + summary.from,
-                    is_of_group ? "group " + summary.group : summary.to,
+                    concerns_group ? "group " + summary.group : summary.to,
                     other_outcomes("record", {{summary.repeated, "duplicated"},
-                                              {summary.lost, is_of_group ? "skipped" : "lost"},
+                                              {summary.lost, concerns_group ? "skipped" : "lost"},
                                               {summary.behind, "not delivered yet"},
                                               {summary.unchecked, "not checked"},
                                               {summary.without_input, "written without an input"},

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/bands.h"
 #include "reports/timeline/breaks.h"
 #include "reports/timeline/lane_states.h"
@@ -21,9 +21,9 @@ namespace {
 // down to the row of the arrival. Faster messages get a horizontal arrow.
 constexpr sim::Duration kLevel = sim::Duration::milliseconds(10);
 
-// Returns the index of the last reassignment start before the controller's response at `answered`.
-std::optional<std::size_t> begin_of_reassignment(const EventLog& log, std::size_t answered) {
-    for (std::size_t i = answered; i > 0; --i) {
+// Returns the index of the last reassignment start before the controller's response at `responded`.
+std::optional<std::size_t> begin_of_reassignment(const EventLog& log, std::size_t responded) {
+    for (std::size_t i = responded; i > 0; --i) {
         if (log.is<model::PartitionChanged>(i - 1) &&
             log.text(i - 1, &model::PartitionChanged::reason) == "alter_partition_reassignments") {
             return i - 1;
@@ -41,13 +41,14 @@ bool is_moving(const EventLog& log, std::size_t index) {
 /// Returns a remark that says how a reassignment ended, such as "complete at 4493.026 ms". The
 /// remark is needed because the controller responds before the replicas are moved. For example, the
 /// controller accepts a reassignment to a broker that is down, although it never completes.
-/// `answered` is the event in which the admin client learns that the reassignment was accepted. For
-/// any other event, returns an empty string.
-std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
-    const bool is_accepted = log.is<model::OperatorAnswered>(answered) &&
-                             log.text(answered, &model::OperatorAnswered::action) == "reassign" &&
-                             log.text(answered, &model::OperatorAnswered::error) == "";
-    const auto begin = is_accepted ? begin_of_reassignment(log, answered) : std::nullopt;
+/// `responded` is the event in which the admin client learns that the reassignment was accepted.
+/// For any other event, returns an empty string.
+std::string remark_on_reassignment(const EventLog& log, std::size_t responded) {
+    const bool is_accepted =
+        log.is<model::OperatorRequestEnded>(responded) &&
+        log.text(responded, &model::OperatorRequestEnded::action) == "reassign" &&
+        log.text(responded, &model::OperatorRequestEnded::error) == "";
+    const auto begin = is_accepted ? begin_of_reassignment(log, responded) : std::nullopt;
     if (!begin) return "";
     for (std::size_t i = *begin; i < log.size(); ++i) {
         if (!log.is<model::PartitionChanged>(i) || is_moving(log, i)) continue;
@@ -127,7 +128,7 @@ Timeline Assembly::assemble() {
 }
 
 void Assembly::add_lanes() {
-    Lanes lanes = lanes_for(sources_.log, names_, rows_, options_.lanes_most);
+    Lanes lanes = lanes_for(sources_.log, names_, rows_, options_.max_lanes);
     timeline_.lanes = std::move(lanes.lanes);
     if (lanes.left_out.empty()) return;
     timeline_.omitted.push_back(fmt::format("the lanes of {}", fmt::join(lanes.left_out, ", ")));
@@ -235,17 +236,17 @@ void Assembly::add_fault(const RowParts& row, const Shown& fault) {
         .step = fault.step};
     const bool is_between =
         kind == Timeline::MarkKind::kNetworkFault || kind == Timeline::MarkKind::kFault;
-    std::vector<std::size_t> struck;
+    std::vector<std::size_t> affected;
     for (const std::string_view target : targets_of(log, fault.index)) {
-        if (const auto on = lane(target)) struck.push_back(*on);
+        if (const auto on = lane(target)) affected.push_back(*on);
     }
-    if (is_between || struck.empty()) {
+    if (is_between || affected.empty()) {
         mark.text = words_of_fault(fault.index);
         timeline_.marks.push_back(mark);
         return;
     }
     if (!began) mark.kind = Timeline::MarkKind::kRepair;
-    for (const std::size_t on : struck) {
+    for (const std::size_t on : affected) {
         mark.lane = on;
         timeline_.marks.push_back(mark);
     }
@@ -376,9 +377,9 @@ bool Assembly::is_repeated(const Message& message) const {
 // row that covers the event, or the row above it if that row has the same time as the event.
 std::size_t Assembly::row_of_sending(std::size_t index) const {
     const std::size_t row = row_of(last_of_row_, index);
-    const bool is_of_moment =
+    const bool concerns_moment =
         row > 0 && sources_.log[last_of_row_[row - 1]].at == sources_.log[index].at;
-    return is_of_moment ? row - 1 : row;
+    return concerns_moment ? row - 1 : row;
 }
 
 }  // namespace assize::reports

@@ -4,10 +4,10 @@
 #include <map>
 #include <optional>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/rows.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 

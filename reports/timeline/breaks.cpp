@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {

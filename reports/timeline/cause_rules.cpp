@@ -1,32 +1,32 @@
 #include "reports/timeline/cause_rules.h"
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 
 namespace {
 
 constexpr bool kAsks = true;
-constexpr bool kAnswers = false;
+constexpr bool kResponses = false;
 
 constexpr CauseRule kRules[] = {
-    {model::BatchAppended::kName, "origin", "replication", "Fetch", kAnswers, From::kLeader},
-    {model::HighWatermarkMoved::kName, "reason", "follower", "Fetch", kAnswers, From::kLeader},
-    {model::LogStartMoved::kName, "reason", "leader", "Fetch", kAnswers, From::kLeader},
+    {model::BatchAppended::kName, "origin", "replication", "Fetch", kResponses, From::kLeader},
+    {model::HighWatermarkMoved::kName, "reason", "follower", "Fetch", kResponses, From::kLeader},
+    {model::LogStartMoved::kName, "reason", "leader", "Fetch", kResponses, From::kLeader},
     {model::LogStartMoved::kName, "reason", "delete_records", "DeleteRecords", kAsks},
-    {model::TruncationDecided::kName, "", "", "Fetch", kAnswers, From::kLeader},
+    {model::TruncationDecided::kName, "", "", "Fetch", kResponses, From::kLeader},
     {model::FollowerStateUpdated::kName, "", "", "Fetch", kAsks, From::kFollower},
-    {model::BecameLeader::kName, "", "", "Fetch", kAnswers, From::kController},
-    {model::BecameFollower::kName, "", "", "Fetch", kAnswers, From::kController},
-    {model::IsrCommitted::kName, "source", "metadata", "Fetch", kAnswers, From::kController},
+    {model::BecameLeader::kName, "", "", "Fetch", kResponses, From::kController},
+    {model::BecameFollower::kName, "", "", "Fetch", kResponses, From::kController},
+    {model::IsrCommitted::kName, "source", "metadata", "Fetch", kResponses, From::kController},
     {model::BecameLeader::kName, "", "", "LeaderAndIsr", kAsks},
     {model::BecameFollower::kName, "", "", "LeaderAndIsr", kAsks},
     {model::ReplicaStopped::kName, "", "", "StopReplica", kAsks},
     {model::ControlRequestHandled::kName, "kind", "LeaderAndIsr", "LeaderAndIsr", kAsks},
     {model::ControlRequestHandled::kName, "kind", "UpdateMetadata", "UpdateMetadata", kAsks},
     {model::ControlRequestHandled::kName, "kind", "StopReplica", "StopReplica", kAsks},
-    {model::IsrCommitted::kName, "source", "alter_partition", "AlterPartition", kAnswers},
-    {model::IsrChangeReverted::kName, "", "", "AlterPartition", kAnswers},
+    {model::IsrCommitted::kName, "source", "alter_partition", "AlterPartition", kResponses},
+    {model::IsrChangeReverted::kName, "", "", "AlterPartition", kResponses},
     {model::PartitionChanged::kName, "reason", "alter_partition", "AlterPartition", kAsks},
     {model::PartitionChanged::kName, "reason", "create_topics", "CreateTopics", kAsks},
     {model::PartitionChanged::kName, "reason", "elect_leaders", "ElectLeaders", kAsks},
@@ -35,20 +35,20 @@ constexpr CauseRule kRules[] = {
      "AlterPartitionReassignments", kAsks},
     {model::PartitionChanged::kName, "reason", "broker_unfenced", "BrokerHeartbeat", kAsks},
     {model::BrokerFencingChanged::kName, "reason", "broker_unfenced", "BrokerHeartbeat", kAsks},
-    {model::KraftStateChanged::kName, "reason", "election_won", "Vote", kAnswers, From::kAnybody,
+    {model::KraftStateChanged::kName, "reason", "election_won", "Vote", kResponses, From::kAnybody,
      When::kThatInstant},
-    {model::ProducerBatchAcknowledged::kName, "", "", "Produce", kAnswers, From::kAnybody,
+    {model::ProducerBatchAcknowledged::kName, "", "", "Produce", kResponses, From::kAnybody,
      When::kThatInstant},
-    {model::ProducerBatchRetried::kName, "", "", "Produce", kAnswers, From::kAnybody,
+    {model::ProducerBatchRetried::kName, "", "", "Produce", kResponses, From::kAnybody,
      When::kThatInstant},
-    {model::ProducerBatchFailed::kName, "", "", "Produce", kAnswers, From::kAnybody,
+    {model::ProducerBatchFailed::kName, "", "", "Produce", kResponses, From::kAnybody,
      When::kThatInstant},
-    {model::SendEnded::kName, "", "", "Produce", kAnswers, From::kAnybody, When::kThatInstant},
-    {model::RecordDelivered::kName, "", "", "Fetch", kAnswers, From::kLeader, When::kBefore},
-    {model::RecordsConsumed::kName, "", "", "Fetch", kAnswers, From::kLeader, When::kBefore},
-    {model::FinalReadEnded::kName, "", "", "Fetch", kAnswers, From::kLeader, When::kBefore},
+    {model::SendEnded::kName, "", "", "Produce", kResponses, From::kAnybody, When::kThatInstant},
+    {model::RecordDelivered::kName, "", "", "Fetch", kResponses, From::kLeader, When::kBefore},
+    {model::RecordsConsumed::kName, "", "", "Fetch", kResponses, From::kLeader, When::kBefore},
+    {model::FinalReadEnded::kName, "", "", "Fetch", kResponses, From::kLeader, When::kBefore},
     {model::OffsetCommitted::kName, "", "", "OffsetCommit", kAsks},
-    {model::OffsetCommitEnded::kName, "", "", "OffsetCommit", kAnswers, From::kAnybody,
+    {model::OffsetCommitEnded::kName, "", "", "OffsetCommit", kResponses, From::kAnybody,
      When::kThatInstant},
     {model::CommittedOffsetFetched::kName, "", "", "OffsetFetch", kAsks},
     // PrepareAbort has two entries, because two requests can abort a transaction: EndTxn, and the
@@ -60,9 +60,9 @@ constexpr CauseRule kRules[] = {
      From::kProducer},
     {model::TransactionStateChanged::kName, "to", "Ongoing", "AddPartitionsToTxn", kAsks,
      From::kProducer},
-    {model::TransactionEnded::kName, "", "", "EndTxn", kAnswers, From::kAnybody,
+    {model::TransactionEnded::kName, "", "", "EndTxn", kResponses, From::kAnybody,
      When::kThatInstant},
-    {model::ProducerIdObtained::kName, "", "", "InitProducerId", kAnswers, From::kAnybody,
+    {model::ProducerIdObtained::kName, "", "", "InitProducerId", kResponses, From::kAnybody,
      When::kThatInstant},
     {model::TxnMarkerAppended::kName, "", "", "WriteTxnMarkers", kAsks},
     {model::PendingOffsetsDecided::kName, "", "", "WriteTxnMarkers", kAsks},

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/rows.h"
 #include "reports/trace/timeline.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 
@@ -56,10 +56,10 @@ void FailedStarts::end_incarnation(std::uint32_t process, const Incarnation& inc
         return;
     }
     const auto role = LaneNames::role_of(log_.process_of(incarnation.started));
-    const bool is_of_quorum =
+    const bool concerns_quorum =
         role == Timeline::Role::kController || role == Timeline::Role::kZooKeeper;
     const bool is_failure = (role == Timeline::Role::kBroker && !incarnation.was_running) ||
-                            (is_of_quorum && lasted < kShortAttempt);
+                            (concerns_quorum && lasted < kShortAttempt);
     if (is_failure && !all.empty() && all.back().kind == Kind::kAttempts) {
         all.back().last = incarnation;
         all.back().attempts += 1;

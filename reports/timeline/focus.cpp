@@ -6,14 +6,14 @@
 #include <map>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 
 namespace {
 
 // A range with more records than this is not shown record by record.
-constexpr std::int64_t kRecordsMost = 64;
+constexpr std::int64_t kMaxRecords = 64;
 
 std::string name_of(const checkers::SubjectRange& range) {
     if (range.kind == "records") {
@@ -30,7 +30,7 @@ std::string name_of(const checkers::SubjectRange& range) {
 bool stands_for_partition(const checkers::SubjectRange& range) {
     if (range.kind == "leader_epoch") return true;
     return range.kind == "records" &&
-           (range.end <= range.begin || range.begin < range.end - kRecordsMost);
+           (range.end <= range.begin || range.begin < range.end - kMaxRecords);
 }
 
 // Narrows the range to its first record. This is used for records that a group processed twice.

@@ -1,6 +1,6 @@
 #include "reports/timeline/lane_names.h"
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/cause_rules.h"
 
 namespace assize::reports {

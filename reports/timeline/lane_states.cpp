@@ -2,11 +2,11 @@
 
 #include <optional>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/process_spans.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 

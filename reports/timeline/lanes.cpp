@@ -6,7 +6,7 @@
 #include <set>
 #include <tuple>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {

@@ -103,14 +103,14 @@ void count(Timeline& page) {
     page.left_out = by_frequency(kinds);
 }
 
-/// Splits a timeline into pages of at most `rows_most` rows. Each page starts with the last row of
+/// Splits a timeline into pages of at most `max_rows` rows. Each page starts with the last row of
 /// the previous page, and has its own event counts.
-/// Requires: `rows_most` is at least 2.
-std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t rows_most) {
+/// Requires: `max_rows` is at least 2.
+std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t max_rows) {
     const std::size_t rows = timeline.rows.size();
     std::vector<Cut> cuts;
-    for (std::size_t first = 0; cuts.empty() || first + 1 < rows; first += rows_most - 1) {
-        const std::size_t end = std::min(first + rows_most, rows);
+    for (std::size_t first = 0; cuts.empty() || first + 1 < rows; first += max_rows - 1) {
+        const std::size_t end = std::min(first + max_rows, rows);
         cuts.push_back({.first = first, .end = end, .is_last = end == rows});
     }
     std::vector<Timeline> pages;
@@ -148,7 +148,7 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
     Timeline timeline = Assembly(sources, options, selection).assemble();
     timeline.title = title_of(sources.property, sources.focus);
     if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
-    return split_into_pages(timeline, std::max<std::size_t>(options.rows_most, 2));
+    return split_into_pages(timeline, std::max<std::size_t>(options.max_rows, 2));
 }
 
 }  // namespace assize::reports

@@ -20,8 +20,8 @@ struct TimelineOptions {
     std::optional<sim::Instant> to = std::nullopt;  // Inclusive.
     /// If true, the timeline shows every event in its time range, not only the important events.
     bool all = false;
-    std::size_t rows_most = 60;   // The maximum number of rows on a page.
-    std::size_t lanes_most = 12;  // Beyond this limit, the lanes with the fewest rows are dropped.
+    std::size_t max_rows = 60;   // The maximum number of rows on a page.
+    std::size_t max_lanes = 12;  // Beyond this limit, the lanes with the fewest rows are dropped.
     /// The command that shows the omitted events. It is printed in the footer.
     std::string command = {};
     /// The value of RunSummary::target_name(). It is printed before the title.

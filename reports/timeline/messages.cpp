@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 
@@ -75,7 +75,7 @@ void Messages::learn_received(std::size_t index) {
 void Messages::learn_fault(std::size_t index) {
     const auto& id = log_[index].message;
     if (!id) return;
-    struck_.insert(*id);
+    affected_.insert(*id);
     if (log_.is<sim::FrameDelayed, sim::FrameHeld>(index)) delayed_.insert(*id);
 }
 
@@ -132,7 +132,7 @@ std::string_view last_before(const std::vector<std::pair<std::size_t, std::strin
 }
 
 // Returns true for the events that a replica emits about the records in its log.
-bool is_of_replica(const EventLog& log, std::size_t index) {
+bool concerns_replica(const EventLog& log, std::size_t index) {
     return log.is<model::BatchAppended, model::DuplicateRecognized, model::TxnMarkerAppended,
                   model::TransactionVerified, model::HighWatermarkMoved,
                   model::LastStableOffsetChanged, model::ProduceCommitted, model::ProduceFailed>(
@@ -227,11 +227,11 @@ std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
 }
 
 bool Messages::is_by_leader(std::size_t index) const {
-    return is_of_replica(log_, index) && is_leader_now(index);
+    return concerns_replica(log_, index) && is_leader_now(index);
 }
 
 bool Messages::is_by_follower(std::size_t index) const {
-    return is_of_replica(log_, index) && !is_leader_now(index);
+    return concerns_replica(log_, index) && !is_leader_now(index);
 }
 
 // Returns true if the event's process is the partition's current leader, or if no leader is known.

@@ -50,7 +50,7 @@ public:
     /// Returns true if a fault delayed the message, or held it back until the fault ended.
     bool was_delayed(const Message& message) const { return delayed_.contains(message.id); }
     /// Returns true if a network rule delayed, held, dropped or corrupted the message.
-    bool was_struck(const Message& message) const { return struck_.contains(message.id); }
+    bool was_affected(const Message& message) const { return affected_.contains(message.id); }
     /// is_by_leader() returns true if the event is about a replica's log, and the replica was the
     /// leader at that time. is_by_follower() does the same for a follower.
     bool is_by_leader(std::size_t index) const;
@@ -96,7 +96,7 @@ private:
     /// The indexes of the events that sent each batch, keyed by the batch's checksum.
     std::map<std::int64_t, std::vector<std::size_t>> batches_;
     std::set<std::uint64_t> delayed_;
-    std::set<std::uint64_t> struck_;
+    std::set<std::uint64_t> affected_;
     /// The indexes of the events that started or ended each process.
     std::map<std::string, std::vector<std::size_t>, std::less<>> starts_and_deaths_;
     /// The ZooKeeper writes and watch notifications that arrived, keyed by the index of the event

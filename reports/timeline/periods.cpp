@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/lanes.h"
 #include "sim/stable_sort.h"
@@ -130,10 +130,11 @@ void name_periods(Timeline& timeline, const EventLog& log) {
             // Only one period is named below the lane's heading. If a consumer both owns partitions
             // and has an open transaction, name the partitions.
             std::string& first = timeline.lanes[period.lane].first;
-            if (first.empty() || !is_of_transaction(period.kind)) first = text_below_head(period);
+            if (first.empty() || !concerns_transaction(period.kind))
+                first = text_below_head(period);
             continue;
         }
-        if (is_of_transaction(period.kind)) continue;
+        if (concerns_transaction(period.kind)) continue;
         const auto mark = std::ranges::find_if(timeline.marks, [&](const Timeline::Mark& each) {
             return each.row == period.from && each.lane == period.lane;
         });

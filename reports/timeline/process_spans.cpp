@@ -1,7 +1,7 @@
 #include "reports/timeline/process_spans.h"
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 

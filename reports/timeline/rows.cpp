@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/fault_forms.h"
 #include "sim/containers.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -58,7 +58,7 @@ private:
         return !lane.empty() && lane == lanes_.of(other.index);
     }
     bool hits(const Shown& fault, const Shown& other) const {
-        if (log_.is<model::OperatorAnswered>(other.index)) {
+        if (log_.is<model::OperatorRequestEnded>(other.index)) {
             return log_.number(fault.index, &model::FaultBegan::fault) ==
                    log_.number(other.index, &model::FaultBegan::fault);
         }

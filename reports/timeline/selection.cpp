@@ -6,18 +6,18 @@
 #include <set>
 #include <tuple>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/breaks.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/words/fill.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
 
 namespace {
 
-bool is_of_the_world(std::string_view kind) {
+bool is_world_event(std::string_view kind) {
     return kind.starts_with("rule_") || kind.starts_with("disk_fault_");
 }
 
@@ -30,7 +30,7 @@ Selector::Selector(const TimelineSources& sources, const TimelineOptions& option
     : sources_(sources),
       options_(options),
       steps_(steps_of(sources)),
-      told_(sources, places_of(steps_)),
+      reported_(sources, places_of(steps_)),
       plan_tells_of_faults_(sources.log.name_of(model::FaultBegan::kName).has_value()) {}
 
 Selector::Steps Selector::steps_of(const TimelineSources& sources) {
@@ -54,7 +54,7 @@ Selection Selector::select() {
     Selection selection;
     find_window(selection);
     choose(selection);
-    if (!options_.all) choose_struck_messages(selection);
+    if (!options_.all) choose_affected_messages(selection);
     if (shows_witness() && !options_.all) choose_lost_messages(selection);
     if (!options_.all) fold_repeats(selection);
     if (!options_.all) make_room(selection);
@@ -75,7 +75,7 @@ void Selector::find_window(Selection& selection) const {
         }
         const bool begins_with_witness =
             (shows_groups() || shows_transactions()) && !steps_.empty();
-        if (shows_transactions()) first = told_.begin(first);
+        if (shows_transactions()) first = reported_.begin(first);
         if (begins_with_witness && shows_groups()) first = last_commit_before(first);
         for (std::size_t i = 0; i < log.size() && !begins_with_witness; ++i) {
             if (!sources_.focus.is_about_records(i)) continue;
@@ -143,20 +143,20 @@ Weight Selector::weigh(std::size_t index) const {
         case Scope::kOwnership:
             return sources_.focus.is_about_ownership(index) ? words->weight : Weight::kNone;
         case Scope::kTransaction:
-            return told_.contains(index) && is_about_transaction(index) ? words->weight
-                                                                        : Weight::kNone;
+            return reported_.contains(index) && is_about_transaction(index) ? words->weight
+                                                                            : Weight::kNone;
         case Scope::kProducer: return is_about_transaction(index) ? words->weight : Weight::kNone;
     }
     return Weight::kNone;
 }
 
 bool Selector::is_about_transaction(std::size_t index) const {
-    if (told_.is_opening(index)) return true;
+    if (reported_.is_opening(index)) return true;
     return !sources_.messages.is_by_follower(index) && sources_.focus.is_about_transaction(index);
 }
 
 Weight Selector::weight_of_records(std::size_t index, Weight weight) const {
-    if (told_.is_opening(index)) return Weight::kHigh;
+    if (reported_.is_opening(index)) return Weight::kHigh;
     if (!sources_.focus.is_about_records(index)) return Weight::kNone;
     // Give a low weight to events that do not explain the problem. In a timeline about a consumer
     // group, these are the events that name no group, such as appends. In a timeline about
@@ -172,12 +172,12 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     if (kind == sim::ProcessDied::kName && is_end_of_client(index)) return Weight::kNone;
     // Show the first rejection of a client for each reason. We do not show them all, because a
     // rejected client keeps retrying.
-    if (std::ranges::count(sources_.refusals, sources_.log[index].id,
-                           &checkers::AccessRefusal::first))
+    if (std::ranges::count(sources_.rejections, sources_.log[index].id,
+                           &checkers::AccessRejection::first))
         return Weight::kHigh;
     // A fault of the plan already has fault_began and fault_ended events. Omit the simulated
     // network's and disks' own events about the fault, because they would show it a second time.
-    if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
+    if (plan_tells_of_faults_ && is_world_event(kind)) return Weight::kNone;
     return weight;
 }
 
@@ -211,14 +211,14 @@ void Selector::choose(Selection& selection) const {
 }
 
 // Adds the messages that the plan's faults dropped or delayed.
-void Selector::choose_struck_messages(Selection& selection) const {
+void Selector::choose_affected_messages(Selection& selection) const {
     // The ids of the messages that are already shown, because they caused a selected event.
-    std::set<std::uint64_t> told;
+    std::set<std::uint64_t> reported;
     for (Shown& shown : selection.events) {
         const Message* cause = sources_.messages.cause_of(shown.index);
-        if (!cause || !sources_.messages.was_struck(*cause)) continue;
+        if (!cause || !sources_.messages.was_affected(*cause)) continue;
         shown.weight = std::max(shown.weight, Weight::kHigh);
-        told.insert(cause->id);
+        reported.insert(cause->id);
     }
     // A node can retry a lost request many times per second, so we show only the first of a series
     // of similar lost messages. `losing` holds the index of this first message in the selection.
@@ -226,7 +226,7 @@ void Selector::choose_struck_messages(Selection& selection) const {
     for (const Message& message : sources_.messages.all()) {
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
         if (message.received) losing.erase(flow);
-        if (!sources_.messages.was_struck(message) || told.contains(message.id)) continue;
+        if (!sources_.messages.was_affected(message) || reported.contains(message.id)) continue;
         const std::size_t index = message.received.value_or(message.sent);
         if (index < selection.begin || index >= selection.end || steps_.contains(index)) continue;
         if (!message.received) {
@@ -258,7 +258,7 @@ void Selector::choose_lost_messages(Selection& selection) const {
     for (const Message& message : sources_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
         if (!participants.contains(message.from) || !participants.contains(message.to)) continue;
-        if (sources_.messages.was_struck(message)) continue;
+        if (sources_.messages.was_affected(message)) continue;
         if (is_group_api(message.api) && !sources_.focus.names_groups()) continue;
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
         if (message.received) {
@@ -329,14 +329,14 @@ void Selector::make_room(Selection& selection) const {
     const auto musts = static_cast<std::size_t>(std::ranges::count_if(
         selection.events, [](const Shown& shown) { return shown.weight >= Weight::kMust; }));
     // If the mandatory events alone need more than one page, also keep all events of Weight::kHigh.
-    const bool several_pages = musts > options_.rows_most;
+    const bool several_pages = musts > options_.max_rows;
     for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh}) {
-        if (selection.events.size() <= options_.rows_most) break;
+        if (selection.events.size() <= options_.max_rows) break;
         if (weight == Weight::kHigh && several_pages) break;
         const auto others = static_cast<std::size_t>(std::ranges::count_if(
             selection.events, [&](const Shown& shown) { return shown.weight != weight; }));
         keep_nearest(selection, weight,
-                     options_.rows_most > others ? options_.rows_most - others : 0);
+                     options_.max_rows > others ? options_.max_rows - others : 0);
     }
     if (selection.events.size() == before) return;
     for (const Shown& shown : selection.events)

@@ -78,7 +78,7 @@ private:
     bool is_restart(std::size_t index) const;
     bool is_end_of_client(std::size_t index) const;
     void choose(Selection& selection) const;
-    void choose_struck_messages(Selection& selection) const;
+    void choose_affected_messages(Selection& selection) const;
     void choose_lost_messages(Selection& selection) const;
     void add_causes(Selection& selection) const;
     void fold_repeats(Selection& selection) const;
@@ -88,7 +88,7 @@ private:
     const TimelineSources& sources_;
     const TimelineOptions& options_;
     const Steps steps_;
-    const ShownTransactions told_;
+    const ShownTransactions reported_;
     bool plan_tells_of_faults_;
 };
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 
@@ -28,9 +28,9 @@ void ShownTransactions::learn_spans() {
                              sources_.focus.has_transaction(period.transactional_id);
         if (!is_ours) continue;
         if (auto* before = sim::lookup(last, period.transactional_id)) {
-            auto& [which, told] = *before;
+            auto& [which, reported] = *before;
             const bool goes_on =
-                told->name == period.name && told->transaction == period.transaction;
+                reported->name == period.name && reported->transaction == period.transaction;
             if (goes_on) continue;
             spans_[which].end = period.from;
         }
@@ -43,21 +43,21 @@ void ShownTransactions::learn_spans() {
 // because one of their requests arrived late. The timeline omits the first part of such a
 // transaction, and starts where the producer asked to commit or abort.
 void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
-    for (Span& span : spans_) span.is_told = steps.empty();
+    for (Span& span : spans_) span.is_reported = steps.empty();
     for (const std::size_t step : steps) {
-        if (Span* span = span_at(step)) span->is_told = true;
+        if (Span* span = span_at(step)) span->is_reported = true;
     }
     for (const Message& message : sources_.messages.all()) {
         if (!is_transaction_api(message.api) || !message.received) continue;
-        if (!sources_.messages.was_struck(message)) continue;
+        if (!sources_.messages.was_affected(message)) continue;
         Span* sent = span_at(message.sent);
         const Span* received = span_at(*message.received);
-        if (!sent || !received || sent == received || !received->is_told) continue;
+        if (!sent || !received || sent == received || !received->is_reported) continue;
         const auto first = std::ranges::lower_bound(steps, sent->begin);
         if (first == steps.end() || *first >= sent->asked) sent->begin = sent->asked;
-        sent->is_told = true;
+        sent->is_reported = true;
     }
-    std::erase_if(spans_, [](const Span& span) { return !span.is_told; });
+    std::erase_if(spans_, [](const Span& span) { return !span.is_reported; });
 }
 
 void ShownTransactions::learn_openings() {

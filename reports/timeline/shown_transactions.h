@@ -38,7 +38,7 @@ private:
         /// asked.
         std::size_t asked;
         std::size_t end;
-        bool is_told = false;
+        bool is_reported = false;
     };
 
     void learn_spans();

@@ -22,7 +22,7 @@ struct TimelineSources {
                     const std::vector<checkers::SubjectRange>& subjects = {})
         : log(events),
           describer(of_events),
-          refusals(verdict.run_impact.refusals),
+          rejections(verdict.run_impact.rejections),
           property(subjects.empty() ? shown_property(verdict) : nullptr),
           messages(log, describer),
           groups(log),
@@ -32,7 +32,7 @@ struct TimelineSources {
 
     const EventLog& log;
     const Describer& describer;
-    const std::vector<checkers::AccessRefusal>& refusals;
+    const std::vector<checkers::AccessRejection>& rejections;
     const checkers::PropertyVerdict* property;  // Null if the timeline is not about a guarantee.
     const Messages messages;
     const GroupHistory groups;

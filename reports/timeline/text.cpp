@@ -69,10 +69,11 @@ std::string to_text(const Timeline& timeline, const TextOptions& options) {
     text += rows.last_break();
     text += '\n' + footer(timeline, options.width);
     if (options.legend) text += fmt::format("\n{}", options.ascii ? kAsciiLegend : kUnicodeLegend);
-    const auto is_of_group = [](const auto& period) {
-        return !is_of_transaction(period.kind) && period.kind != Timeline::PeriodKind::kController;
+    const auto concerns_group = [](const auto& period) {
+        return !concerns_transaction(period.kind) &&
+               period.kind != Timeline::PeriodKind::kController;
     };
-    if (options.legend && std::ranges::any_of(timeline.periods, is_of_group)) {
+    if (options.legend && std::ranges::any_of(timeline.periods, concerns_group)) {
         text += options.ascii ? kAsciiGroupLegend : kUnicodeGroupLegend;
     }
     return text;

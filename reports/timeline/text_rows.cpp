@@ -10,21 +10,21 @@ namespace assize::reports {
 
 namespace {
 
-constexpr std::size_t kLaneWidthLeast = 5;
-constexpr std::size_t kLaneWidthMost = 16;
+constexpr std::size_t kMinLaneWidth = 5;
+constexpr std::size_t kMaxLaneWidth = 16;
 constexpr std::size_t kBesideLanes = 30;
 
 // The columns between two lanes that an arrow's text cannot use: the arrow's two ends and a space.
 constexpr std::size_t kAroundWords = 3;
 // Text is not truncated to fewer columns than this, because it would be unreadable.
-constexpr std::size_t kWordsLeast = 6;
+constexpr std::size_t kMinWords = 6;
 
 }  // namespace
 
 TextLayout TextLayout::of(const Timeline& timeline, const TextOptions& options) {
     const std::size_t lanes = std::max<std::size_t>(timeline.lanes.size(), 1);
     const std::size_t room = options.width > kBesideLanes ? options.width - kBesideLanes : 0;
-    const std::size_t lane_width = std::clamp(room / lanes, kLaneWidthLeast, kLaneWidthMost);
+    const std::size_t lane_width = std::clamp(room / lanes, kMinLaneWidth, kMaxLaneWidth);
     const std::size_t notes = kLanes + lanes * lane_width;
     return {.width = std::max(options.width, notes + 4), .lane_width = lane_width, .notes = notes};
 }
@@ -121,14 +121,14 @@ std::string TextRows::row(std::size_t row) const {
                    U'+');
     }
     draw_lanes(line, row);
-    Told told{.words = std::vector<bool>(timeline_.lanes.size()),
-              .shift = std::vector<std::size_t>(timeline_.lanes.size())};
-    for (const Timeline::Arrow* arrow : arrows_[row]) draw_arrow(line, row, *arrow, told);
+    Reported reported{.words = std::vector<bool>(timeline_.lanes.size()),
+                      .shift = std::vector<std::size_t>(timeline_.lanes.size())};
+    for (const Timeline::Arrow* arrow : arrows_[row]) draw_arrow(line, row, *arrow, reported);
     Below below;
     std::size_t end_of_marks = 0;
     for (const Timeline::Mark& mark : marks) {
         if (!mark.lane) continue;
-        const auto end = draw_mark(line, mark, told);
+        const auto end = draw_mark(line, mark, reported);
         if (!end) below.marks.push_back(&mark);
         end_of_marks = std::max(end_of_marks, end.value_or(0));
     }
@@ -290,8 +290,8 @@ char32_t TextRows::sign_of(Timeline::LaneStateKind state) const {
 }
 
 void TextRows::draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
-                          Told& told) const {
-    if (arrow.from_row != arrow.to_row) return draw_stub(line, row, arrow, told);
+                          Reported& reported) const {
+    if (arrow.from_row != arrow.to_row) return draw_stub(line, row, arrow, reported);
     // A mark's text is normally written to the right of its lane. An arrow that arrives from the
     // right uses that space, so the mark's text is written inside the arrow.
     std::string words;
@@ -302,14 +302,14 @@ void TextRows::draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow
             (arrow.from_lane - arrow.to_lane) * layout_.lane_width - kAroundWords;
         if (mark != marks.end() && columns(mark->text) <= room) {
             words = mark->text;
-            told.words[arrow.to_lane] = true;
+            reported.words[arrow.to_lane] = true;
         }
     }
     draw_level(line, arrow, words);
 }
 
 void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
-                          std::string_view told) const {
+                          std::string_view reported) const {
     const std::size_t from = layout_.column(arrow.from_lane);
     const std::size_t to = layout_.column(arrow.to_lane);
     const bool right = to > from;
@@ -329,13 +329,13 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
     if (last <= first) return;
     const std::size_t all = last - first;
     const std::size_t room = all < 2 ? 0 : all - 2;
-    const std::string words = words_within(arrow, told, room);
+    const std::string words = words_within(arrow, reported, room);
     const std::size_t length = columns(words);
     if (length > room && length <= all) {  // The text fits only without the spaces.
         line.write(first + (right ? 0 : all - length), words, last, glyphs_.cut_short);
         return;
     }
-    if (length > room && room < kWordsLeast) return;
+    if (length > room && room < kMinWords) return;
     // If the arrow points right, centre the text, because the message's effect is written after the
     // arrowhead. If the arrow points left, start the text next to the arrowhead.
     const std::size_t at = first + (right ? (all - std::min(length, room)) / 2 : 1);
@@ -344,21 +344,21 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
     line.put(after, U' ');
 }
 
-std::string TextRows::words_within(const Timeline::Arrow& arrow, std::string_view told,
+std::string TextRows::words_within(const Timeline::Arrow& arrow, std::string_view reported,
                                    std::size_t room) const {
     std::string label = label_of(arrow);
     // Drop the word "Response" if space is short, because the arrow's direction implies it.
     const std::size_t response = label.find("Response");
-    const std::size_t needed = columns(label) + (told.empty() ? 0 : columns(told) + 3);
+    const std::size_t needed = columns(label) + (reported.empty() ? 0 : columns(reported) + 3);
     if (needed > room && response != std::string::npos) label.erase(response, 8);
-    if (told.empty()) return label;
-    if (columns(told) + columns(label) + 3 > room) return std::string(told);
-    return fmt::format("{} {} {}", told, options_.ascii ? "-" : "─", label);
+    if (reported.empty()) return label;
+    if (columns(reported) + columns(label) + 3 > room) return std::string(reported);
+    return fmt::format("{} {} {}", reported, options_.ascii ? "-" : "─", label);
 }
 
 /// Draws one end of an arrow that spans several rows. Both ends are labelled with the same number.
 void TextRows::draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
-                         Told& told) const {
+                         Reported& reported) const {
     const std::string number = fmt::format("#{}", number_of(arrow));
     const bool right = arrow.to_lane > arrow.from_lane;
     const bool is_sending = row == arrow.from_row;
@@ -379,12 +379,12 @@ void TextRows::draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow&
     } else {
         end = line.write(line.put(end, glyphs_.left), number, layout_.width, U' ');
     }
-    told.shift[lane] = end + 1 - (column + 2);
+    reported.shift[lane] = end + 1 - (column + 2);
 }
 
 /// Draws a mark. Returns the column after its text, or std::nullopt if the text does not fit.
 std::optional<std::size_t> TextRows::draw_mark(TextLine& line, const Timeline::Mark& mark,
-                                               const Told& told) const {
+                                               const Reported& reported) const {
     using Kind = Timeline::MarkKind;
     const std::size_t column = layout_.column(*mark.lane);
     switch (mark.kind) {
@@ -395,8 +395,8 @@ std::optional<std::size_t> TextRows::draw_mark(TextLine& line, const Timeline::M
         case Kind::kResume: line.put(column, glyphs_.resume); break;
         default: break;
     }
-    if (told.words[*mark.lane] || mark.text.empty()) return column;
-    const std::size_t begin = column + 2 + told.shift[*mark.lane];
+    if (reported.words[*mark.lane] || mark.text.empty()) return column;
+    const std::size_t begin = column + 2 + reported.shift[*mark.lane];
     const std::size_t end = room_of(mark.row, *mark.lane);
     if (begin + columns(mark.text) > end) return std::nullopt;
     // Add a space to separate a long text from the lanes that it covers.

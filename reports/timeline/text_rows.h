@@ -45,7 +45,7 @@ public:
 
 private:
     /// Records how the arrows in a row affect the row's marks. Both vectors are indexed by lane.
-    struct Told {
+    struct Reported {
         /// True if the text of the lane's event is already written inside an arrow.
         std::vector<bool> words;
         /// The number of columns by which the text of the lane's event moves to the right.
@@ -66,13 +66,14 @@ private:
     void draw_lanes(TextLine& line, std::size_t row) const;
     char32_t sign_of(Timeline::LaneStateKind state) const;
     void draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
-                    Told& told) const;
-    void draw_level(TextLine& line, const Timeline::Arrow& arrow, std::string_view told) const;
-    void draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow& arrow, Told& told) const;
-    std::string words_within(const Timeline::Arrow& arrow, std::string_view told,
+                    Reported& reported) const;
+    void draw_level(TextLine& line, const Timeline::Arrow& arrow, std::string_view reported) const;
+    void draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
+                   Reported& reported) const;
+    std::string words_within(const Timeline::Arrow& arrow, std::string_view reported,
                              std::size_t room) const;
     std::optional<std::size_t> draw_mark(TextLine& line, const Timeline::Mark& mark,
-                                         const Told& told) const;
+                                         const Reported& reported) const;
     std::size_t room_of(std::size_t row, Timeline::LaneIndex lane) const;
     bool is_busy(std::size_t row, Timeline::LaneIndex lane) const;
     std::string margin(std::size_t index) const;

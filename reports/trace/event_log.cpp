@@ -223,7 +223,7 @@ void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace) 
                          .end = subject.end});
     }
     FieldTaker fields(log);
-    event.kind.read_fields(event.fact, fields);
+    event.kind.read_fields(event.payload, fields);
 }
 
 }  // namespace assize::reports

@@ -21,8 +21,8 @@ namespace assize::reports {
 /// `&model::BecameLeader::isr`, so that the compiler checks the name. Use a string only for a field
 /// that many kinds of events share, such as "group".
 struct FieldName {
-    template <class Fact, class Member>
-    consteval FieldName(Member Fact::* wanted) : text(sim::field_name(wanted)) {}
+    template <class Payload, class Member>
+    consteval FieldName(Member Payload::* wanted) : text(sim::field_name(wanted)) {}
     constexpr FieldName(std::string_view name) : text(name) {}
     constexpr FieldName(const char* name) : text(name) {}
 
@@ -104,9 +104,9 @@ public:
     std::string_view text(Name name) const { return *texts_[name.value()]; }
     std::string_view kind_of(std::size_t index) const { return text(rows_[index].event.kind); }
     /// Returns true if the event is of one of these kinds.
-    template <class... Facts>
+    template <class... Events>
     bool is(std::size_t index) const {
-        return ((kind_of(index) == Facts::kName) || ...);
+        return ((kind_of(index) == Events::kName) || ...);
     }
     /// Returns the name of the process that emitted the event, or an empty string.
     std::string_view process_of(std::size_t index) const;

@@ -7,8 +7,8 @@
 #include <optional>
 #include <utility>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::reports {
 

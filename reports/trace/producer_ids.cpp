@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::reports {
 

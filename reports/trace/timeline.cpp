@@ -19,7 +19,7 @@ std::string_view to_string(Timeline::Role role) {
     return "?";
 }
 
-bool is_of_transaction(Timeline::PeriodKind kind) {
+bool concerns_transaction(Timeline::PeriodKind kind) {
     return kind >= Timeline::PeriodKind::kOpen;
 }
 

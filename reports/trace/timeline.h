@@ -241,7 +241,7 @@ ENUM_NAMES(Timeline::MarkKind);
 ENUM_NAMES(Timeline::Fate);
 ENUM_NAMES(Timeline::LaneStateKind);
 ENUM_NAMES(Timeline::PeriodKind);
-bool is_of_transaction(Timeline::PeriodKind kind);
+bool concerns_transaction(Timeline::PeriodKind kind);
 
 /// Returns the row that covers the event at `index`. `last_of_row` holds the index of the last
 /// event in each row.

@@ -121,12 +121,12 @@ private:
     /// one line) to the log. Events that `wanted_` rejects are skipped.
     /// Requires: the first event of the EventRun is the last event in the log.
     Read add_rest_of(const Run& run) {
-        if (run.count < 2 || run.count > sim::EventRun::kEventsMost ||
+        if (run.count < 2 || run.count > sim::EventRun::kMaxEvents ||
             (run.listed && std::ssize(run.texts) != run.count)) {
             return fail(
                 Cause::kDamaged,
                 fmt::format("expected a run of 2 to {} events, with a text for each or none",
-                            sim::EventRun::kEventsMost));
+                            sim::EventRun::kMaxEvents));
         }
         EventLog::Event event = log_[log_.size() - 1];
         const auto of_first = log_.fields_of(log_.size() - 1);

@@ -24,7 +24,7 @@ namespace assize::reports {
 class TransactionHistory {
 public:
     enum class Party : std::uint8_t { kProducer, kCoordinator, kPartition, kGroup };
-    /// Only the kinds for which is_of_transaction() is true occur.
+    /// Only the kinds for which concerns_transaction() is true occur.
     using Phase = Timeline::PeriodKind;
     struct Period {
         Party party;

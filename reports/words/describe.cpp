@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/fill.h"
 #include "reports/words/quoting.h"
 #include "reports/words/sentences.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/numbers.h"
 
 namespace assize::reports {

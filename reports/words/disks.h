@@ -27,7 +27,7 @@ inline constexpr EventWords kDiskWords[] = {
      Mark::kDiskFault},
     {DiskFaultRemoved::kName, "", "disk fault {fault} ended after it affected {strikes} operations",
      "disk fault ended", Mark::kRepair, kMust, kAlways, "affected {strikes} operations"},
-    {DiskFaultStruck::kName, "", "disk fault: {effect} on {operation} of {path}",
+    {DiskFaultFired::kName, "", "disk fault: {effect} on {operation} of {path}",
      "{operation}: {effect}", Mark::kDiskFault, kLow, kAlways},
     {BytesCorrupted::kName, "", "bits of {of} flipped at byte {offset}", "", Mark::kDiskFault},
     {WriteMisdirected::kName, "", "{bytes} bytes of {of} were written elsewhere[, in {landed_in}]",

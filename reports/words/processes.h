@@ -58,7 +58,7 @@ inline constexpr EventWords kProcessWords[] = {
      kAlways, "{why}"},
     {ControllerFailed::kName, "", "failed as a controller: {why}", "failed", Mark::kCrash, kMust,
      kAlways, "{why}"},
-    {MetadataRefused::kName, "", "failed: it cannot apply a record of the metadata log: {why}",
+    {MetadataRejected::kName, "", "failed: it cannot apply a record of the metadata log: {why}",
      "failed", Mark::kCrash, kMust, kAlways, "{why}"},
 };
 

@@ -48,7 +48,7 @@ inline constexpr EventWords kSecurityWords[] = {
     {SecurityChangeAcknowledged::kName, "",
      "was told that the {kind} of {name}[ for {resource}] is [?removed removed][!removed set]",
      "{kind} changed", Mark::kPromise},
-    {ClientRefused::kName, "", "was denied access: {error}", "access denied", Mark::kRefusal},
+    {ClientRejected::kName, "", "was denied access: {error}", "access denied", Mark::kRefusal},
 };
 
 }  // namespace assize::reports::words

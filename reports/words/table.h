@@ -1,10 +1,10 @@
 #pragma once
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/event_words.h"
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 /// The names that the tables of EventWords use. Each table has its own header, and only
 /// event_words.cpp includes these headers.

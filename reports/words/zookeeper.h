@@ -77,7 +77,7 @@ inline constexpr EventWords kZnodeWords[] = {
 
     {ZnodeWriteSent::kName, "", "asks ZooKeeper for {op}[ of {path}]", "{op}[ {path}]",
      Mark::kSend},
-    {ZnodeWriteAnswered::kName, "", "its write to ZooKeeper ended: {error}", "{error}",
+    {ZnodeWriteEnded::kName, "", "its write to ZooKeeper ended: {error}", "{error}",
      Mark::kMessage},
     {ZnodeRead::kName, "",
      "{op} of {path}: [?found version {version}][!found no znode]"

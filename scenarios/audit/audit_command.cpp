@@ -61,9 +61,9 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
                                 .program = "/proc/self/exe",
                                 .command = "assize audit"};
     if (!settings.fail_on.empty()) {
-        const auto harms = audit::parse_harms(settings.fail_on);
-        if (!harms) return sim::Failure("--fail-on: " + harms.error());
-        options.fail_on = *harms;
+        const auto impacts = audit::parse_impacts(settings.fail_on);
+        if (!impacts) return sim::Failure("--fail-on: " + impacts.error());
+        options.fail_on = *impacts;
     }
     const auto add = [&](const char* option, const std::string& value) {
         if (!value.empty()) options.command += option + reports::for_shell(value);
@@ -124,7 +124,7 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
         written = write_audit(so_far, options.folder, junit);
         if (!written || common.quiet || common.json) return;
         fmt::print(stderr, "{}.\nThe first results are in {}. More runs and the fixes follow.\n\n",
-                   audit::wording::answer_of(so_far).sentence, page);
+                   audit::wording::conclusion_of(so_far).sentence, page);
     };
     const auto result = run_audit(deployment, cluster, options);
     progress.reset();
@@ -184,18 +184,18 @@ void remove_earlier_audit(const std::filesystem::path& folder, const std::string
 
 ExitCode exit_code_of_audit(const audit::AuditResult& result) {
     using enum ExitCode;
-    bool is_harmed = false, may_be_harmed = false, has_gap = !result.topics_left_out.empty();
+    bool is_affected = false, may_be_affected = false, has_gap = !result.topics_left_out.empty();
     for (const audit::Row& row : result.rows) {
-        is_harmed |= has_harm(row, result.fail_on);
-        may_be_harmed |= may_have_harm(row, result.fail_on);
+        is_affected |= has_impact(row, result.fail_on);
+        may_be_affected |= may_have_impact(row, result.fail_on);
         has_gap |= row.runs == 0 && row.not_applicable.empty();
     }
     has_gap |= std::ranges::any_of(result.deployment.assumed, &audit::Note::doubts_cluster);
     // With --fail-on, a CI job must not pass if the simulation may differ from the input.
     return exit_code_for({{true, result.broken_run ? result.broken_run->code : kHeld},
                           {!result.is_completed, kInterrupted},
-                          {is_harmed && result.is_completed, kViolated},
-                          {may_be_harmed || (has_gap && !result.fail_on.empty()), kUndecided}});
+                          {is_affected && result.is_completed, kViolated},
+                          {may_be_affected || (has_gap && !result.fail_on.empty()), kUndecided}});
 }
 
 ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {

@@ -17,7 +17,7 @@
 namespace assize::scenarios::audit {
 
 /// The kinds of impact that a fault can have. Each kind is a column of the audit's table.
-enum class Harm : std::uint8_t {
+enum class ImpactKind : std::uint8_t {
     kLost,
     /// A node or a partition was still unusable or out of sync after the healing phase.
     kNotRecovered,
@@ -28,24 +28,25 @@ enum class Harm : std::uint8_t {
     kReadOutage,
     kFailedSends,  // A producer returned an error to its application.
 };
-inline constexpr std::array kAllHarms{Harm::kLost,       Harm::kNotRecovered, Harm::kDuplicated,
-                                      Harm::kReordered,  Harm::kSkipped,      Harm::kWriteOutage,
-                                      Harm::kReadOutage, Harm::kFailedSends};
+inline constexpr std::array kAllImpacts{ImpactKind::kLost,       ImpactKind::kNotRecovered,
+                                        ImpactKind::kDuplicated, ImpactKind::kReordered,
+                                        ImpactKind::kSkipped,    ImpactKind::kWriteOutage,
+                                        ImpactKind::kReadOutage, ImpactKind::kFailedSends};
 
 /// One value for each column of the table.
 template <class T>
-struct ByHarm {
-    std::array<T, kAllHarms.size()> values;
+struct ByImpact {
+    std::array<T, kAllImpacts.size()> values;
 
-    constexpr T& operator[](Harm harm) { return values[static_cast<std::size_t>(harm)]; }
-    constexpr const T& operator[](Harm harm) const {
-        return values[static_cast<std::size_t>(harm)];
+    constexpr T& operator[](ImpactKind impact) { return values[static_cast<std::size_t>(impact)]; }
+    constexpr const T& operator[](ImpactKind impact) const {
+        return values[static_cast<std::size_t>(impact)];
     }
 };
 /// Returns true if the impact affects records, as a loss or a duplicate does. The audit can rule
 /// out such an impact only by reading the records of the run.
-constexpr bool is_harm_to_records(Harm harm) {
-    return harm != Harm::kNotRecovered && harm < Harm::kWriteOutage;
+constexpr bool affects_records(ImpactKind impact) {
+    return impact != ImpactKind::kNotRecovered && impact < ImpactKind::kWriteOutage;
 }
 /// An outage counts as an impact only if it lasts longer than this. With Kafka's default timeouts,
 /// an ordinary failover ends sooner. The slowest case is a consumer's session timeout of 45 s,
@@ -87,7 +88,7 @@ enum class Concern : std::uint8_t {
 struct Cell {
     /// The result of the search for a fix. kConflict means that a fix works alone, but stops
     /// working when it is combined with the fixes of other cells.
-    enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime, kConflict };
+    enum class FixStatus : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime, kConflict };
 
     std::int64_t runs = 0;  // The number of runs that had this impact.
     /// The longest outage, even if it was too short to count as an impact.
@@ -101,8 +102,8 @@ struct Cell {
     std::string plan = {};
     std::string timeline = {};  // An SVG file.
     std::string report = {};    // An HTML file.
-    Remedy remedy = Remedy::kNotNeeded;
-    std::optional<Fix> fix = std::nullopt;  // Set only if `remedy` is kFound.
+    FixStatus fix_status = FixStatus::kNotNeeded;
+    std::optional<Fix> fix = std::nullopt;  // Set only if `fix_status` is kFound.
     Concern concern = Concern::kRisk;
 };
 
@@ -125,7 +126,7 @@ struct Row {
     std::int64_t undecided = 0;
     /// If the fault cannot occur in this cluster, this field gives the reason.
     std::string not_applicable = {};
-    ByHarm<Cell> cells = {};
+    ByImpact<Cell> cells = {};
     /// Sentences that describe the injected faults and their durations.
     sim::Sentence description = {};
     Frequency frequency = Frequency::kCommon;
@@ -134,16 +135,16 @@ struct Row {
     std::int64_t unchecked = 0;
     /// The reason why one of the unchecked runs could not be checked.
     std::string why_unchecked = {};
-    std::optional<Harm> intended = std::nullopt;  // This impact is not counted.
+    std::optional<ImpactKind> intended = std::nullopt;  // This impact is not counted.
     bool has_assumption = false;  // True if `description` is also listed as an assumption.
 };
 
 /// Returns a sort key that is smaller for a more urgent cell. Risks come first, and among them the
 /// more common faults. Among the impacts, duplicates come last, because most applications must
 /// tolerate them anyway.
-inline std::tuple<Concern, Frequency, int> urgency_of(const Row& row, Harm harm) {
-    constexpr ByHarm<int> kRankByHarm{{0, 1, 7, 6, 2, 3, 4, 5}};
-    return {row.cells[harm].concern, row.frequency, kRankByHarm[harm]};
+inline std::tuple<Concern, Frequency, int> urgency_of(const Row& row, ImpactKind impact) {
+    constexpr ByImpact<int> kRankByImpact{{0, 1, 7, 6, 2, 3, 4, 5}};
+    return {row.cells[impact].concern, row.frequency, kRankByImpact[impact]};
 }
 
 /// A run in which Assize itself failed.
@@ -178,8 +179,8 @@ struct AuditResult {
     std::vector<std::string> topics_left_out = {};
     /// Set if a plan could not be written because the disk was full.
     std::optional<std::string> file_error = std::nullopt;
-    bool is_completed = false;    // False while the audit runs, and after it was interrupted.
-    std::set<Harm> fail_on = {};  // The impacts that --fail-on names.
+    bool is_completed = false;          // False while the audit runs, and after it was interrupted.
+    std::set<ImpactKind> fail_on = {};  // The impacts that --fail-on names.
     std::optional<BrokenRun> broken_run = std::nullopt;
 };
 

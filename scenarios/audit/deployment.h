@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/values.h"
 #include "scenarios/plan/plan.h"
 
@@ -40,7 +40,7 @@ struct Source {
 
 /// A sentence about something that the audit assumed or ignored.
 struct Note {
-    /// Says which results of the audit the assumed or ignored fact could change: data loss,
+    /// Says which results of the audit the assumed or ignored event could change: data loss,
     /// outages, or no result. The most serious value comes first.
     enum class Weight : std::uint8_t { kLoss, kOutage, kNone };
     Weight weight;

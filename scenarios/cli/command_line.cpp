@@ -161,7 +161,7 @@ std::string unknown_argument(const CLI::App& line, const std::string& argument) 
     return unknown_word("command", argument, command_names(line));
 }
 
-ExitCode refuse(const CLI::App& line, const CLI::ParseError& error) {
+ExitCode reject(const CLI::App& line, const CLI::ParseError& error) {
     const std::vector<std::string> unknown = line.remaining(true);
     if (!unknown.empty())
         return print_error(ExitCode::kUsage, unknown_argument(line, unknown.front()));
@@ -214,7 +214,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
         fmt::print("{}", text.str());
         return ExitCode::kHeld;
     } catch (const CLI::ParseError& error) {
-        return refuse(line, error);
+        return reject(line, error);
     }
 
     const auto chosen =

@@ -10,11 +10,11 @@
 namespace assize::scenarios {
 void add_limit(Command& command, const std::string& name, const char* type, const char* expected,
                const std::function<bool(const std::string&)>& take, const char* meaning) {
-    const auto take_or_refuse = [=](const std::string& text) {
+    const auto take_or_reject = [=](const std::string& text) {
         if (take(text)) return;
         throw CLI::ValidationError(fmt::format("{} is '{}'; expected {}", name, text, expected));
     };
-    command.parser->add_option_function<std::string>(name, take_or_refuse, meaning)
+    command.parser->add_option_function<std::string>(name, take_or_reject, meaning)
         ->type_name(type);
 }
 
@@ -110,7 +110,7 @@ void add_metrics(Command& command, MetricsOption& option) {
 }
 
 void add_jobs(Command& command, int& jobs, const char* meaning) {
-    command.option("-j,--jobs", "N", jobs, meaning)->check(CLI::Range(1, os::kWorkersMost));
+    command.option("-j,--jobs", "N", jobs, meaning)->check(CLI::Range(1, os::kMaxWorkers));
 }
 
 }  // namespace assize::scenarios

@@ -12,7 +12,7 @@ void Migration::run(sim::Fiber& fiber) {
     namespace zookeeper = model::zookeeper;
     using zookeeper::Request;
     while (!cluster_.zookeeper_leader()) fiber.sleep(200_ms);
-    zookeeper::Client client(fiber, {cluster_.zookeeper_addresses()});
+    zookeeper::ZooKeeperClient client(fiber, {cluster_.zookeeper_addresses()});
     const auto call = [&](const Request& request) {
         for (;; fiber.sleep(200_ms)) {
             if (client.state() == zookeeper::SessionState::kExpired) client.renew_session();

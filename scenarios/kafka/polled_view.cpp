@@ -49,22 +49,22 @@ bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::st
                                               .allow_auto_topic_creation = false};
     auto metadata = socket.call(fiber, of_all, kMetadataWithTopicIds);
     if (!metadata) return false;
-    BrokerAnswer answer{std::move(*metadata)};
-    if (has_elr_ && has_replica_out_of_sync(answer.metadata)) {
+    BrokerResponse response{std::move(*metadata)};
+    if (has_elr_ && has_replica_out_of_sync(response.metadata)) {
         const auto described = socket.call(fiber, model::wire::DescribeTopicPartitionsRequest());
         if (!described) return false;
         for (const auto& topic : described->topics) {
             for (const auto& each : topic.partitions) {
                 if (!each.eligible_leader_replicas) continue;
-                answer.elr[{topic.name.value_or(""), each.partition_index}] =
+                response.elr[{topic.name.value_or(""), each.partition_index}] =
                     to_broker_ids(*each.eligible_leader_replicas);
             }
         }
     }
-    const model::BrokerId named(answer.metadata.controller_id);
-    const bool has_changed = brokers_[node].metadata != answer.metadata;
+    const model::BrokerId named(response.metadata.controller_id);
+    const bool has_changed = brokers_[node].metadata != response.metadata;
     if (has_changed && find_node(named)) named_last_ = named;
-    brokers_[node] = std::move(answer);
+    brokers_[node] = std::move(response);
     has_news_ = true;
     return follows_kraft_ || named != id_of(node) || ask_for_moves(fiber, socket, node);
 }
@@ -72,10 +72,10 @@ bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::st
 bool PolledView::ask_controller(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
     const model::wire::DescribeQuorumRequest request{
         .topics = {{.topic_name = "__cluster_metadata", .partitions = {{.partition_index = 0}}}}};
-    const auto answer = socket.call(fiber, request);
-    if (!answer) return false;
-    const bool is_described = !answer->topics.empty() && !answer->topics[0].partitions.empty();
-    const Quorum* quorum = is_described ? &answer->topics[0].partitions[0] : nullptr;
+    const auto response = socket.call(fiber, request);
+    if (!response) return false;
+    const bool is_described = !response->topics.empty() && !response->topics[0].partitions.empty();
+    const Quorum* quorum = is_described ? &response->topics[0].partitions[0] : nullptr;
     if (!quorum || quorum->error_code != model::wire::ErrorCode::kNone) {
         forget(node, Service::kController);
         return true;
@@ -85,7 +85,8 @@ bool PolledView::ask_controller(sim::Fiber& fiber, RealSocket& socket, const std
             has_lost_metadata_ |= voter.log_end_offset < committed_;
     }
     committed_ = std::max(committed_, quorum->high_watermark);
-    LeaderAnswer& known = quorum_leaders_.try_emplace(node, LeaderAnswer{*quorum, 0}).first->second;
+    LeaderResponse& known =
+        quorum_leaders_.try_emplace(node, LeaderResponse{*quorum, 0}).first->second;
     known = {*quorum, known.quorum.high_watermark};
     has_news_ = true;
     return ask_for_topics(fiber, socket, node) && ask_for_moves(fiber, socket, node);
@@ -162,7 +163,7 @@ model::BrokerId PolledView::id_of(std::string_view node) const {
     return std::ranges::find(cluster_.nodes, node, &model::NodeConfig::name)->id;
 }
 
-const PolledView::LeaderAnswer* PolledView::quorum_leader() const {
+const PolledView::LeaderResponse* PolledView::quorum_leader() const {
     const auto latest = std::ranges::max_element(
         quorum_leaders_, {}, [](const auto& each) { return each.second.quorum.leader_epoch; });
     return latest == quorum_leaders_.end() ? nullptr : &latest->second;
@@ -170,7 +171,7 @@ const PolledView::LeaderAnswer* PolledView::quorum_leader() const {
 
 std::optional<model::BrokerId> PolledView::active_controller() const {
     if (follows_kraft_) {
-        const LeaderAnswer* leader = quorum_leader();
+        const LeaderResponse* leader = quorum_leader();
         return leader ? std::optional(model::BrokerId(leader->quorum.leader_id)) : std::nullopt;
     }
     const auto own = named_last_ ? brokers_.find(find_node(named_last_)->name()) : brokers_.end();
@@ -186,7 +187,7 @@ std::optional<std::string> PolledView::zookeeper_leader() const {
 }
 
 bool PolledView::follows_quorum(model::BrokerId broker) const {
-    const LeaderAnswer* leader = quorum_leader();
+    const LeaderResponse* leader = quorum_leader();
     if (!leader) return false;
     const auto has_log = [&](const auto& replica) {
         return replica.replica_id == broker.value() &&
@@ -197,9 +198,9 @@ bool PolledView::follows_quorum(model::BrokerId broker) const {
 }
 
 bool PolledView::is_serving(std::string_view broker) const {
-    const auto answer = brokers_.find(broker);
-    if (answer == brokers_.end()) return false;
-    const model::wire::MetadataResponse& metadata = answer->second.metadata;
+    const auto response = brokers_.find(broker);
+    if (response == brokers_.end()) return false;
+    const model::wire::MetadataResponse& metadata = response->second.metadata;
     const bool has_controller = !follows_kraft_
                                     ? active_controller() == model::BrokerId(metadata.controller_id)
                                     : follows_quorum(id_of(broker));
@@ -220,11 +221,11 @@ bool PolledView::are_all_serving() const {
 
 bool PolledView::update() {
     if (!std::exchange(has_news_, false)) return false;
-    if (const BrokerAnswer* source = choose_source()) image_ = image_of(*source);
+    if (const BrokerResponse* source = choose_source()) image_ = image_of(*source);
     return true;
 }
 
-const PolledView::BrokerAnswer* PolledView::choose_source() {
+const PolledView::BrokerResponse* PolledView::choose_source() {
     const auto is_current = [&](const std::string& broker) {
         if (!brokers_.contains(broker)) return false;
         const model::BrokerId id = id_of(broker);
@@ -238,16 +239,16 @@ const PolledView::BrokerAnswer* PolledView::choose_source() {
     return is_current(source_) ? &brokers_.at(source_) : nullptr;
 }
 
-model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) const {
+model::metadata::MetadataImage PolledView::image_of(const BrokerResponse& response) const {
     model::metadata::MetadataImage image;
-    for (const auto& broker : answer.metadata.brokers) {
+    for (const auto& broker : response.metadata.brokers) {
         const model::BrokerId id(broker.node_id);
         image.brokers.edit().emplace(
             id,
             model::metadata::BrokerRegistration{
                 .id = id, .epoch = model::BrokerEpoch(-1), .incarnation_id = {}, .fenced = false});
     }
-    for (const auto& topic : answer.metadata.topics) {
+    for (const auto& topic : response.metadata.topics) {
         if (!topic.name || topic.partitions.empty() || lost_topics_.contains(*topic.name)) continue;
         // With ZooKeeper a topic may have no id, but the image needs an id.
         const model::Uuid spare(1, image.topics.size());
@@ -262,10 +263,10 @@ model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) 
             if (each.leader_id >= 0) state.leader = model::BrokerId(each.leader_id);
             state.leader_epoch = model::LeaderEpoch(each.leader_epoch);
             const model::TopicPartition partition{*topic.name, each.partition_index};
-            if (answer.elr.contains(partition)) {
+            if (response.elr.contains(partition)) {
                 // The ELR was requested slightly later than the ISR, so a broker may appear in both
                 // lists. Remove such a broker from the ELR.
-                state.elr = model::metadata::without(answer.elr.at(partition), state.isr);
+                state.elr = model::metadata::without(response.elr.at(partition), state.isr);
             }
             if (!moves_.contains(partition)) continue;
             state.adding = moves_.at(partition).adding;

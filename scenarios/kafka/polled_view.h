@@ -64,11 +64,11 @@ private:
     template <class Value>
     using ByPartition = std::map<model::TopicPartition, Value>;
 
-    struct BrokerAnswer {
+    struct BrokerResponse {
         model::wire::MetadataResponse metadata;
         ByPartition<model::metadata::BrokerIds> elr = {};
     };
-    struct LeaderAnswer {
+    struct LeaderResponse {
         Quorum quorum;
         /// The high watermark in the leader's previous response.
         std::int64_t earlier_high_watermark;
@@ -88,13 +88,13 @@ private:
 
     const model::NodeConfig* find_node(std::optional<model::BrokerId> id) const;
     model::BrokerId id_of(std::string_view node) const;
-    const LeaderAnswer* quorum_leader() const;
+    const LeaderResponse* quorum_leader() const;
     /// Returns true if the quorum leader reports that the broker has fetched the committed
     /// metadata.
     bool follows_quorum(model::BrokerId broker) const;
     /// Returns null if no broker has current metadata.
-    const BrokerAnswer* choose_source();
-    model::metadata::MetadataImage image_of(const BrokerAnswer& answer) const;
+    const BrokerResponse* choose_source();
+    model::metadata::MetadataImage image_of(const BrokerResponse& response) const;
 
     supervisor::EventLoop& loop_;
     const model::ClusterConfig& cluster_;
@@ -102,8 +102,8 @@ private:
     const bool has_elr_;
     bool follows_kraft_ = cluster_.zookeepers == 0;
 
-    ByNode<BrokerAnswer> brokers_;
-    ByNode<LeaderAnswer> quorum_leaders_;  // The controllers that claim to be the leader.
+    ByNode<BrokerResponse> brokers_;
+    ByNode<LeaderResponse> quorum_leaders_;  // The controllers that claim to be the leader.
     /// The ZooKeeper servers that claim to be the leader, with their last zxid.
     ByNode<std::int64_t> zookeeper_leaders_;
     /// The controller named in the most recent Metadata response that differed from the same

@@ -9,7 +9,7 @@
 #include <set>
 
 #include "checkers/verdict_inputs.h"
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "scenarios/kafka/cold_start.h"
 #include "scenarios/kafka/inside/final_files.h"
 #include "scenarios/kafka/inside/log_tail.h"
@@ -17,9 +17,9 @@
 #include "scenarios/kafka/operations.h"
 #include "scenarios/kafka/polled_details.h"
 #include "scenarios/kafka/proxy/proxy.h"
-#include "scenarios/kafka/view_facts.h"
+#include "scenarios/kafka/view_events.h"
 #include "scenarios/plan/quantity_text.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/native/os/machine_state.h"
 #include "sim/network/network.h"
 #include "sim/scope_exit.h"
@@ -34,7 +34,7 @@ constexpr sim::Duration kStartOfJvms = sim::Duration::seconds(240);
 constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 
 /// With less idle time than this, the JVMs often have to wait for a processor.
-constexpr std::int64_t kIdlePercentLeast = 10;
+constexpr std::int64_t kMinIdlePercent = 10;
 
 /// The simulated hosts and processes that represent real nodes. Whatever happens to a simulated
 /// process, such as a crash or a pause, is also done to its JVM.
@@ -114,7 +114,7 @@ private:
     supervisor::EventLoop& loop_;
     supervisor::Supervisor* const supervisor_;
     PolledView view_;
-    ViewFacts facts_;
+    ViewEvents events_;
     PolledDetails details_{view_};
     Migration migration_{plan_, *this, nodes_, view_};
     Operations operations_{plan_, *this, nodes_, migration_};
@@ -146,7 +146,7 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
       loop_(loop),
       supervisor_(supervisor),
       view_(loop_, config_, distribution, nodes.addresses()),
-      facts_(plan, *this) {
+      events_(plan, *this) {
     for (const model::NodeConfig& node : config_.nodes) {
         add_host(node.name(), node);
         logged_.try_emplace(node.name(), simulation.trace(), node.id.value());
@@ -211,7 +211,7 @@ void RealCluster::note_overload() {
     const os::ProcessorTicks ticks = os::processor_ticks();
     const std::int64_t all = ticks.all - ticks_when_warm_.all;
     const std::int64_t idle = ticks.idle - ticks_when_warm_.idle;
-    if (is_warm_ && all > 0 && idle * 100 < all * kIdlePercentLeast) {
+    if (is_warm_ && all > 0 && idle * 100 < all * kMinIdlePercent) {
         notes_.push_back(fmt::format(
             "the machine was overloaded: its processors were idle for {} % of the run, so slow "
             "nodes may have changed the result",
@@ -232,7 +232,7 @@ void RealCluster::run_until(sim::Instant limit) {
     loop_.run_until(limit);
     if (loop_.left_out() != left_out_at_last_line_) write_clock();
     for (const auto& each : tails_) emit_logged(each.first);
-    if (view_.update() && is_warm_) facts_.emit();
+    if (view_.update() && is_warm_) events_.emit();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
 
@@ -299,10 +299,10 @@ sim::Result<int, std::string> RealCluster::run_in_real_time(sim::Fiber& fiber, N
 
 void RealCluster::on_event(const sim::Event& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
-        return facts_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
+        return events_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
     }
     if (const auto* fencing = event.as<model::BrokerFencingChanged>())
-        return facts_.on_fencing(*fencing);
+        return events_.on_fencing(*fencing);
     if (const auto* lost = event.as<sim::HostLostPower>()) {
         const std::string& name = simulation_.host(lost->host).name();
         if (hosts_.contains(name)) nodes_.node(name).lose_power();

@@ -10,7 +10,7 @@
 #include "scenarios/kafka/clients/java_clients.h"
 #include "scenarios/kafka/clients/share_groups.h"
 #include "scenarios/kafka/real_cluster.h"
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/run_folder.h"
@@ -72,8 +72,8 @@ private:
 };
 
 sim::Result<void, std::string> RealRun::prepare() {
-    if (const auto refusals = refusals_of_real_parts(plan_, "", clock_); !refusals.empty())
-        return sim::Failure(refusals.front().message);
+    if (const auto rejections = rejections_of_real_parts(plan_, "", clock_); !rejections.empty())
+        return sim::Failure(rejections.front().message);
     if (const auto obstacle = options_.real_time ? std::nullopt : supervisor::find_obstacle())
         return sim::Failure("the plan needs virtual time, but Assize " + *obstacle);
     lift_soft_limits();
@@ -121,7 +121,8 @@ sim::Result<void, std::string> RealRun::prepare_nodes() {
         if (kafka_.version.empty() || strverscmp(own.version.c_str(), kafka_.version.c_str()) < 0)
             kafka_ = own;
     }
-    if (std::string why = refusal_of_releases(plan_, kafka_.version, target_.clients); !why.empty())
+    if (std::string why = rejection_of_releases(plan_, kafka_.version, target_.clients);
+        !why.empty())
         return sim::Failure(std::move(why));
     add_features_of_release(kafka_.version, plan_.cluster);
     // An application may use whatever its release has by default.

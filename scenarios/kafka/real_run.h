@@ -10,9 +10,9 @@ namespace assize::scenarios::real {
 /// stay in RunOptions::nodes_folder. All processes are stopped before the function returns.
 ///
 /// The result has an error if Kafka or Java is missing, if real processes do not support the plan
-/// (see refusals.h), or if the machine does not allow virtual time although it was asked for. If a
-/// process does not start, the error has the end of its log.
-/// Requires: No other simulation exists in this thread.
+/// (see rejections.h), or if the machine does not allow virtual time although it was asked for. If
+/// a process does not start, the error has the end of its log. Requires: No other simulation exists
+/// in this thread.
 RunResult run_on_kafka(const Plan& plan, RunOptions options);
 
 }  // namespace assize::scenarios::real

@@ -183,11 +183,11 @@ std::vector<std::string> leftovers_of(const reports::EventLog::Origin& origin) {
 }
 
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
-    constexpr std::int64_t kEventsMost = 300'000;
+    constexpr std::int64_t kMaxEvents = 300'000;
     // The estimated memory for one event, both in the log and while the reports are generated.
     constexpr std::int64_t kBytesOfEvent = 500;
     return static_cast<std::int64_t>(outline.events) >
-           std::min(kEventsMost, limits.memory_bytes / kBytesOfEvent);
+           std::min(kMaxEvents, limits.memory_bytes / kBytesOfEvent);
 }
 
 void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {

@@ -37,15 +37,16 @@ std::vector<std::string> errors_in_words(const std::string& path, const RunResul
 /// With -v, prints how long each step of the command took.
 class StepTimer {
 public:
-    explicit StepTimer(bool told) : told_(told) {}
+    explicit StepTimer(bool reported) : reported_(reported) {}
     void done(std::string_view what) {
         const std::int64_t now = stopwatch_.elapsed_ns();
-        if (told_) fmt::print(stderr, "assize: {} took {} ms\n", what, (now - begun_) / 1'000'000);
+        if (reported_)
+            fmt::print(stderr, "assize: {} took {} ms\n", what, (now - begun_) / 1'000'000);
         begun_ = now;
     }
 
 private:
-    const bool told_;
+    const bool reported_;
     const os::Stopwatch stopwatch_;
     std::int64_t begun_ = 0;
 };

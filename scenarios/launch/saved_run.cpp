@@ -78,7 +78,7 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
     return read_events(origin, verdict, interest);
 }
 
-std::optional<LoadError> refuse_unrepeatable_run(const fs::path& folder) {
+std::optional<LoadError> reject_unrepeatable_run(const fs::path& folder) {
     std::error_code ignored;
     const fs::path plan = folder / kPlanFile;
     if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))

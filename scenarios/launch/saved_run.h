@@ -29,7 +29,7 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
 
 /// Returns an error if the folder contains a run on a real Kafka cluster. Such a run cannot be
 /// repeated, because the simulation would produce different events from the same plan.
-std::optional<LoadError> refuse_unrepeatable_run(const std::filesystem::path& folder);
+std::optional<LoadError> reject_unrepeatable_run(const std::filesystem::path& folder);
 
 /// These functions read only the events, either from a run folder or from a trace that was read
 /// before. They fail in the same way as read_saved_run().

@@ -14,7 +14,7 @@ namespace assize::scenarios {
 /// The fault target that selects all running instances ("copies") of the user's application.
 inline constexpr std::string_view kAppTarget = "app";
 inline constexpr std::string_view kRandomApp = "random app";
-inline constexpr std::int32_t kAppCopiesMost = 32;
+inline constexpr std::int32_t kMaxAppCopies = 32;
 
 /// The part of a record that identifies the record uniquely within its topic.
 struct IdentityPlan {

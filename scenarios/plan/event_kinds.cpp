@@ -4,8 +4,8 @@
 #include <iterator>
 
 #include "model/legend.h"
-#include "scenarios/plan/gateway_facts.h"
-#include "scenarios/plan/real_node_facts.h"
+#include "scenarios/plan/gateway_events.h"
+#include "scenarios/plan/real_node_events.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios {
@@ -15,7 +15,7 @@ const std::vector<sim::LegendEntry>& event_kinds() {
         std::vector<sim::LegendEntry> kinds = sim::legend();
         std::ranges::move(model::legend(), std::back_inserter(kinds));
         kinds.push_back(sim::legend_entry<serve::ClientDropped>());
-        std::ranges::move(sim::legend_of(std::type_identity<real::RealNodeFacts>()),
+        std::ranges::move(sim::legend_of(std::type_identity<real::RealNodeEvents>()),
                           std::back_inserter(kinds));
         return kinds;
     }();

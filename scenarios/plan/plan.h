@@ -284,7 +284,7 @@ struct EventPattern {
     /// again.
     std::string after = {};
 
-    bool is_of_app() const { return event.empty(); }
+    bool concerns_app() const { return event.empty(); }
     bool operator==(const EventPattern&) const = default;
 };
 

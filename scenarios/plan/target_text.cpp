@@ -59,7 +59,7 @@ std::string_view trimmed(std::string_view text) {
     return text;
 }
 
-bool is_of_a_group(Kind kind) {
+bool is_in_a_group(Kind kind) {
     return kind == Kind::kCoordinator || kind == Kind::kMember || kind == Kind::kRandomMember;
 }
 
@@ -83,7 +83,7 @@ std::optional<TargetText> parse_role(std::string_view text) {
         if (!has_name) return target;
         inside = inside.substr(0, comma);
     }
-    if (is_of_a_group(target.kind) || target.kind == Kind::kRack ||
+    if (is_in_a_group(target.kind) || target.kind == Kind::kRack ||
         target.kind == Kind::kClientId) {
         target.name = trimmed(inside);
         return target;
@@ -209,7 +209,7 @@ std::string validate_membership(const TargetText& target, const Scenario& scenar
 bool is_known_only_in_a_session(const TargetText& target) {
     // The target "outside" means all real clients.
     if (target.kind == Kind::kName) return target.name == "outside";
-    return target.partition || is_of_a_group(target.kind);
+    return target.partition || is_in_a_group(target.kind);
 }
 
 }  // namespace
@@ -252,7 +252,7 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
     if (target->kind == Kind::kRandomRack && names_of_racks(scenario).empty()) {
         return fmt::format("'{}' needs the key 'racks' of [cluster]", text);
     }
-    if (is_of_a_group(target->kind)) return validate_membership(*target, scenario);
+    if (is_in_a_group(target->kind)) return validate_membership(*target, scenario);
     if (target->partition) {
         std::string wrong = validate_partition(to_string(*target->partition), scenario);
         if (!wrong.empty()) return wrong;

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 /// The maximum number of partitions in one topic. No machine has enough memory to simulate this
 /// many, so the limit only serves to reject absurd files early.
-inline constexpr std::int32_t kPartitionsMost = 1'000'000;
+inline constexpr std::int32_t kMaxPartitions = 1'000'000;
 
 /// A topic to create.
 struct TopicPlan {

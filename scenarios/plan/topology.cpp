@@ -117,7 +117,7 @@ std::vector<std::string> numbered_names(const Clients& clients, std::string_view
 model::config::Settings with_defaults(Scope scope, Release release,
                                       model::config::Settings settings) {
     if (release == Release::k4_4) return settings;
-    for (const model::config::KeyFacts& key : model::config::facts_of(scope)) {
+    for (const model::config::KeyDefinition& key : model::config::definitions_of(scope)) {
         if (!key.default_in_3_9 || reason_without_effect(scope, key.name)) continue;
         settings.emplace(key.name, *key.default_in_3_9);
     }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/cluster.h"
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/types.h"
 #include "scenarios/plan/scenario.h"
 

@@ -1,6 +1,6 @@
 #include "scenarios/plan/withheld_keys.h"
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/unsupported.h"
 #include "model/config/words.h"
 #include "scenarios/plan/permissions.h"
@@ -48,10 +48,11 @@ bool matches_any_key(std::string_view patterns, std::string_view key) {
 
 bool may_name_code(model::config::Scope scope, std::string_view key) {
     using model::config::KeyType;
-    const model::config::KeyFacts* facts = model::config::find_key(scope, key);
+    const model::config::KeyDefinition* definition = model::config::find_key(scope, key);
     const bool is_text =
-        facts && (facts->type == KeyType::kString || facts->type == KeyType::kList ||
-                  facts->type == KeyType::kClass || facts->type == KeyType::kPassword);
+        definition &&
+        (definition->type == KeyType::kString || definition->type == KeyType::kList ||
+         definition->type == KeyType::kClass || definition->type == KeyType::kPassword);
     return is_text && !matches_any_key(kKeysWithHarmlessTexts, key) &&
            !matches_any_key(kKeysWithKnownClasses, key);
 }
@@ -61,8 +62,8 @@ bool is_allowed_setting(std::string_view key) {
 }
 
 bool needs_permission(model::config::Scope scope, std::string_view key, std::string_view value) {
-    const model::config::KeyFacts* facts = model::config::find_key(scope, key);
-    if (value.empty() || (facts && facts->default_text == value)) return false;
+    const model::config::KeyDefinition* definition = model::config::find_key(scope, key);
+    if (value.empty() || (definition && definition->default_text == value)) return false;
     return matches_any_key(kKeysThatLoad, key) && !matches_any_key(kKeysWithKnownClasses, key) &&
            !is_allowed_setting(key);
 }

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 
 namespace assize::scenarios {
 

@@ -28,7 +28,7 @@ Plan before_branch_point(Plan plan) {
 bool can_branch(const Plan& trunk, const Plan& branch) {
     // A forked process does not inherit real processes.
     return !has_real_processes(trunk) &&
-           FaultDriver::watches_answers(trunk) == FaultDriver::watches_answers(branch) &&
+           FaultDriver::watches_responses(trunk) == FaultDriver::watches_responses(branch) &&
            before_branch_point(trunk) == before_branch_point(branch);
 }
 

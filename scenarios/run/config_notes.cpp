@@ -7,7 +7,7 @@
 #include <utility>
 #include <variant>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/release.h"
 #include "model/config/unsupported.h"
 #include "model/config/words.h"

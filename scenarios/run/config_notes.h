@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checkers/core/run_config.h"
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios {

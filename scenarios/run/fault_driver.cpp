@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/run/target/external_clients.h"
@@ -31,7 +31,7 @@ const fault::CreateTopic* drawn_creation(const FaultPlan& plan) {
     return plan.drawn ? std::get_if<fault::CreateTopic>(&plan.action) : nullptr;
 }
 
-bool needs_answers(const FaultPlan& plan) {
+bool needs_responses(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
     return message && message->side == fault::Message::Side::kResponse && !message->is_in_broker();
 }
@@ -53,18 +53,18 @@ FaultDriver::FaultDriver(World& world, Operator& by, bool sees_nodes)
       down_counts_(world),
       node_restarts_(world, down_counts_),
       tools_{world, down_counts_, by, nullptr, sees_nodes} {
-    if (watches_answers(world.plan())) watch_answers();
+    if (watches_responses(world.plan())) watch_responses();
 }
 
-bool FaultDriver::watches_answers(const Plan& plan) {
-    return std::ranges::any_of(plan.faults, needs_answers);
+bool FaultDriver::watches_responses(const Plan& plan) {
+    return std::ranges::any_of(plan.faults, needs_responses);
 }
 
 void FaultDriver::load(const std::vector<FaultPlan>& faults) {
     for (const FaultPlan& plan : faults) {
         courses_.push_back({.plan = &plan, .number = static_cast<std::int64_t>(courses_.size())});
         const auto* event = std::get_if<AtEvent>(&plan.begins);
-        if (event && event->when.is_of_app() && event->since == 0_s) arm(courses_.back());
+        if (event && event->when.concerns_app() && event->since == 0_s) arm(courses_.back());
     }
     listen();
 }
@@ -73,10 +73,10 @@ FaultDriver::~FaultDriver() {
     if (listening_) world_.simulation().trace().unsubscribe(*this);
 }
 
-void FaultDriver::watch_answers() {
+void FaultDriver::watch_responses() {
     auto watch = std::make_unique<ResponseWatch>(world_.simulation().trace());
-    tools_.answers = watch.get();
-    answer_rule_.emplace(world_.simulation().network().install(std::move(watch)));
+    tools_.responses = watch.get();
+    response_rule_.emplace(world_.simulation().network().install(std::move(watch)));
 }
 
 // --- Start of faults.
@@ -136,11 +136,11 @@ bool FaultDriver::is_due(const FaultProgress& course, const EventPattern& patter
     const bool had_effect = !effect.hits || effect.hits() > 0;
     if (!previous.ended_at && (pattern.after == kAfterEndOfFault || !had_effect)) return false;
     // The other copies do not notice a fault that affects the messages of only one copy.
-    const bool is_of_copy = previous.action &&
-                            std::holds_alternative<fault::Message>(*previous.action) &&
-                            std::ranges::any_of(effect.targets, is_name_of_copy);
+    const bool concerns_copy = previous.action &&
+                               std::holds_alternative<fault::Message>(*previous.action) &&
+                               std::ranges::any_of(effect.targets, is_name_of_copy);
     const std::string_view sender = world_.simulation().trace().name(event.emitter->process);
-    return !is_of_copy || std::ranges::count(effect.targets, sender) > 0;
+    return !concerns_copy || std::ranges::count(effect.targets, sender) > 0;
 }
 
 void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
@@ -152,7 +152,7 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
     if (!is_due(course, begins.when, event) || !course.when->is_it(event)) return;
     course.state = FaultProgress::State::kTrying;
     sim::Simulation& simulation = world_.simulation();
-    if (begins.when.is_of_app()) {
+    if (begins.when.concerns_app()) {
         course.action =
             aimed_at_copy(course.plan->action, simulation.trace().name(event.emitter->process));
     }
@@ -218,7 +218,7 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
 void FaultDriver::ask(FaultProgress& course) {
     course.state = FaultProgress::State::kAsked;
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
-        state_answer(fiber, course, course.effect->what.line(), course.effect->ask(fiber, admin));
+        state_response(fiber, course, course.effect->what.line(), course.effect->ask(fiber, admin));
         course.was_slow = world_.simulation().now() - course.began_at >= Operator::kRequestTimeout;
         course.state = FaultProgress::State::kBegun;
         if (healed_ || course.withdrawn_at || !course.effect->ask_back) return end(course);
@@ -226,16 +226,16 @@ void FaultDriver::ask(FaultProgress& course) {
     });
 }
 
-void FaultDriver::state_answer(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
-                               const Effect::Answer& answer) {
+void FaultDriver::state_response(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
+                                 const Effect::Response& response) {
     fiber.incarnation().emit(
-        model::OperatorAnswered{.fault = course.number,
-                                .action = std::string(name_of(course.plan->action)),
-                                .error = answer.error,
-                                .message = answer.message},
+        model::OperatorRequestEnded{.fault = course.number,
+                                    .action = std::string(name_of(course.plan->action)),
+                                    .error = response.error,
+                                    .message = response.message},
         {.changed = sim::Changed::kYes});
-    if (answer.error.empty()) return;
-    course.error = answer.error + (answer.message.empty() ? "" : ": ") + answer.message;
+    if (response.error.empty()) return;
+    course.error = response.error + (response.message.empty() ? "" : ": ") + response.message;
     notes_.push_back(fmt::format("operator request failed ({}): {}", what, course.error));
 }
 
@@ -258,14 +258,14 @@ void FaultDriver::end(FaultProgress& course) {
 /// healing has started, a failed request is not retried.
 void FaultDriver::ask_back(FaultProgress& course) {
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
-        Effect::Answer answer;
+        Effect::Response response;
         while (true) {
             const bool was_healed = healed_;
-            answer = course.effect->ask_back(fiber, admin);
-            if (answer.error.empty() || was_healed) break;
+            response = course.effect->ask_back(fiber, admin);
+            if (response.error.empty() || was_healed) break;
             fiber.sleep(kAskAgainAfter);
         }
-        state_answer(fiber, course, "undo: " + course.effect->what.line(), answer);
+        state_response(fiber, course, "undo: " + course.effect->what.line(), response);
         state_end(course);
     });
 }
@@ -284,7 +284,7 @@ void FaultDriver::state_end(FaultProgress& course) {
 
 void FaultDriver::add(FaultPlan fault) {
     const FaultPlan& plan = added_.emplace_back(std::move(fault));
-    if (needs_answers(plan) && !answer_rule_) watch_answers();
+    if (needs_responses(plan) && !response_rule_) watch_responses();
     courses_.push_back({.plan = &plan, .number = std::ssize(courses_)});
     arm(courses_.back());
     listen();
@@ -331,14 +331,14 @@ void FaultDriver::resume_restarts() {
 }
 
 void FaultDriver::tend_session() {
-    const auto reads_answers = [](const FaultProgress& each) {
+    const auto reads_responses = [](const FaultProgress& each) {
         using enum FaultProgress::State;
         const bool is_over = each.withdrawn_at || each.state == kOver || each.state == kForbidden;
-        return !is_over && needs_answers(*each.plan);
+        return !is_over && needs_responses(*each.plan);
     };
-    if (answer_rule_ && std::ranges::none_of(courses_, reads_answers)) {
-        answer_rule_.reset();
-        tools_.answers = nullptr;
+    if (response_rule_ && std::ranges::none_of(courses_, reads_responses)) {
+        response_rule_.reset();
+        tools_.responses = nullptr;
     }
     if (restarts_nodes_) tend({world_.nodes().begin(), world_.nodes().end()});
 }
@@ -379,8 +379,8 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     if (!began(course)) return made;
     const Effect& effect = *course.effect;
     made.state = course.ended_at ? kOver : kActive;
-    made.awaits_answer = course.state == FaultProgress::State::kAsked;
-    if (!made.awaits_answer && course.error.empty() && made.reason.empty())
+    made.awaits_response = course.state == FaultProgress::State::kAsked;
+    if (!made.awaits_response && course.error.empty() && made.reason.empty())
         made.hits = effect.hits ? effect.hits() : 1;
     made.what = effect.what.line();
     made.targets = effect.targets;
@@ -409,7 +409,7 @@ void FaultDriver::heal(const std::set<std::string>& living) {
         end(course);
     }
     down_counts_.heal(living);
-    answer_rule_.reset();
+    response_rule_.reset();
 }
 
 /// Adds a note if healing ends the fault before its planned end. This is normal for the last random

@@ -33,8 +33,9 @@ struct FaultStatus {
     /// How often the fault had an effect. A fault that always has an effect, such as a crash,
     /// counts once when it starts.
     std::uint64_t hits;
-    bool awaits_answer = false;  // True while the fault's first admin request awaits its response.
-    std::string what = {};       // `what`, `targets` and `sides` are empty until the fault starts.
+    bool awaits_response =
+        false;              // True while the fault's first admin request awaits its response.
+    std::string what = {};  // `what`, `targets` and `sides` are empty until the fault starts.
     Names targets = {};
     std::vector<Names> sides = {};
     std::optional<sim::Instant> armed_at;  // The instant from which the fault's times are measured.
@@ -65,7 +66,7 @@ public:
     /// Returns true if a fault of the plan selects responses by their API. The driver must then
     /// watch all requests from the start of the warm-up, because only the request shows a
     /// response's API.
-    static bool watches_answers(const Plan& plan);
+    static bool watches_responses(const Plan& plan);
 
     /// Sets the faults. A fault that is triggered by a message of the user's application starts
     /// waiting for that message now, unless AtEvent::since gives a later time.
@@ -167,7 +168,7 @@ private:
         bool awaits_event() const { return when && state == State::kToCome && !withdrawn_at; }
     };
 
-    void watch_answers();
+    void watch_responses();
     void arm(FaultProgress& course);
     void listen();
     void end_early(FaultProgress& course);
@@ -182,8 +183,8 @@ private:
     void last(FaultProgress& course);
     void end(FaultProgress& course);
     void ask_back(FaultProgress& course);
-    void state_answer(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
-                      const Effect::Answer& answer);
+    void state_response(sim::Fiber& fiber, FaultProgress& course, const std::string& what,
+                        const Effect::Response& response);
     void state_end(FaultProgress& course);
     void note_if_cut_short(const FaultProgress& course);
     std::string absent_client(const FaultProgress& course) const;
@@ -197,7 +198,7 @@ private:
     DownCounts down_counts_;
     NodeRestarts node_restarts_;
     Orchestrator orchestrator_{world_, down_counts_};
-    std::optional<sim::RuleGuard> answer_rule_;
+    std::optional<sim::RuleGuard> response_rule_;
     FaultTools tools_;
     /// The faults of the plan, followed by the faults in added_.
     std::deque<FaultProgress> courses_;

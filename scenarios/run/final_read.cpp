@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "model/log/log_types.h"
 #include "scenarios/run/target/external_clients.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 
 namespace assize::scenarios {
 

@@ -63,57 +63,57 @@ bool HistoryRecorder::takes_run(const sim::Event& run) {
 
 // --- Recording.
 
-void HistoryRecorder::on(const sim::Event& event, const model::SendInvoked& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::SendInvoked& payload) {
     Client& client = client_of(event);
-    split_run(client, fact.send);
-    const Send send{keys_of_sends_.size(), std::string(fact.value),
-                    static_cast<std::size_t>(event.count), fact.transaction};
+    split_run(client, payload.send);
+    const Send send{keys_of_sends_.size(), std::string(payload.value),
+                    static_cast<std::size_t>(event.count), payload.transaction};
     for (std::size_t i = 0; i < send.count; ++i) {
         processes_of_sends_.push_back(static_cast<std::uint32_t>(take_process(client)));
     }
-    const std::string partition = fact.partition ? std::to_string(*fact.partition) : "?";
+    const std::string partition = payload.partition ? std::to_string(*payload.partition) : "?";
     keys_of_sends_.resize(send.index + send.count,
-                          index_of_key(std::string(fact.topic).append("-").append(partition)));
-    if (!fact.partition) sends_without_key_.emplace(send.value, send.index);
+                          index_of_key(std::string(payload.topic).append("-").append(partition)));
+    if (!payload.partition) sends_without_key_.emplace(send.value, send.index);
     add({event.at, 0, Type::kInvoke, Kind::kSend, send.index, std::nullopt, send.count},
         send.value);
-    client.sends.insert_or_assign(client.sends.end(), fact.send, send);
+    client.sends.insert_or_assign(client.sends.end(), payload.send, send);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& payload) {
     Client& client = client_of(event);
-    if (event.count == 1) split_run(client, fact.send);
-    const auto open = client.sends.extract(fact.send);
+    if (event.count == 1) split_run(client, payload.send);
+    const auto open = client.sends.extract(payload.send);
     if (!open) return;
     Send& send = open.mapped();
-    if (!fact.partition.empty()) {
-        std::fill_n(&keys_of_sends_[send.index], send.count, index_of_key(fact.partition));
+    if (!payload.partition.empty()) {
+        std::fill_n(&keys_of_sends_[send.index], send.count, index_of_key(payload.partition));
         const auto waiting = sends_without_key_.find(send.value);
         if (waiting != sends_without_key_.end() && waiting->second == send.index) {
             sends_without_key_.erase(waiting);
         }
     }
-    send.offset = fact.offset;
-    if (fact.outcome == model::SendOutcome::kOk && send.transaction) {
+    send.offset = payload.offset;
+    if (payload.outcome == model::SendOutcome::kOk && send.transaction) {
         return client.undecided[*send.transaction].push_back(send);
     }
     Type type = Type::kOk;
-    if (fact.outcome == model::SendOutcome::kFail) type = Type::kFail;
-    if (fact.outcome == model::SendOutcome::kInfo) type = Type::kInfo;
+    if (payload.outcome == model::SendOutcome::kFail) type = Type::kFail;
+    if (payload.outcome == model::SendOutcome::kInfo) type = Type::kInfo;
     end_send(event, client, send, type);
 }
 
 /// Forgets the sends of an earlier transaction with the same number, so their outcome remains
 /// unknown. Numbers can repeat, because a new producer in the same process starts from 1 again.
-void HistoryRecorder::on(const sim::Event& event, const model::TransactionBegan& fact) {
-    client_of(event).undecided.erase(fact.transaction);
+void HistoryRecorder::on(const sim::Event& event, const model::TransactionBegan& payload) {
+    client_of(event).undecided.erase(payload.transaction);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::TransactionEnded& fact) {
-    if (fact.outcome == model::TransactionOutcome::kUnknown) return;
-    const bool committed = fact.commit && fact.outcome == model::TransactionOutcome::kDone;
+void HistoryRecorder::on(const sim::Event& event, const model::TransactionEnded& payload) {
+    if (payload.outcome == model::TransactionOutcome::kUnknown) return;
+    const bool committed = payload.commit && payload.outcome == model::TransactionOutcome::kDone;
     Client& client = client_of(event);
-    const auto sends = client.undecided.extract(fact.transaction);
+    const auto sends = client.undecided.extract(payload.transaction);
     if (!sends) return;
     for (const Send& send : sends.mapped()) {
         end_send(event, client, send, committed ? Type::kOk : Type::kFail);
@@ -142,16 +142,16 @@ void HistoryRecorder::end_send(const sim::Event& event, Client& client, const Se
     client.free_processes.insert(client.free_processes.end(), processes, processes + send.count);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::ReaderAssigned& payload) {
     Reader& reader = reader_of(event);
     if (reader.assign && reader.at == event.at) {
-        assigns_[*reader.assign].keys.emplace_back(fact.partition);
+        assigns_[*reader.assign].keys.emplace_back(payload.partition);
         return;
     }
-    add_assign(event, reader, {.keys = {std::string(fact.partition)}});
+    add_assign(event, reader, {.keys = {std::string(payload.partition)}});
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& payload) {
     Reader& reader = reader_of(event);
     if (!reader.poll) begin_poll(event, reader);
     const bool goes_on = polls_ended_[*reader.poll] && reader.at == event.at;
@@ -161,36 +161,36 @@ void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& 
         reader.at = event.at;
         add({event.at, reader.process, Type::kOk, Kind::kPoll, *reader.poll});
     }
-    std::string& records = records_of_polls_[*reader.poll][std::string(fact.partition)];
-    records += fmt::format(FMT_COMPILE("{}[{},{}]"), records.empty() ? "" : ",", fact.offset,
-                           sim::json_quoted(fact.value));
+    std::string& records = records_of_polls_[*reader.poll][std::string(payload.partition)];
+    records += fmt::format(FMT_COMPILE("{}[{},{}]"), records.empty() ? "" : ",", payload.offset,
+                           sim::json_quoted(payload.value));
     // If the partition of the send was unknown, this delivery reveals it.
-    const auto waiting = sends_without_key_.find(fact.value);
+    const auto waiting = sends_without_key_.find(payload.value);
     if (waiting == sends_without_key_.end()) return;
-    keys_of_sends_[waiting->second] = index_of_key(fact.partition);
+    keys_of_sends_[waiting->second] = index_of_key(payload.partition);
     sends_without_key_.erase(waiting);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned& payload) {
     Reader& reader = reader_of(event);
-    reader.owned.emplace(fact.partition);
-    assign_owned(event, reader, {std::string(fact.group), fact.generation});
+    reader.owned.emplace(payload.partition);
+    assign_owned(event, reader, {std::string(payload.group), payload.generation});
 }
 
 /// Jepsen has no seek operation, so a member that seeks backwards continues as a new process.
-void HistoryRecorder::on(const sim::Event& event, const model::ConsumerPositionSet& fact) {
-    if (fact.reason != model::PositionReason::kSeek || !fact.position_before) return;
+void HistoryRecorder::on(const sim::Event& event, const model::ConsumerPositionSet& payload) {
+    if (payload.reason != model::PositionReason::kSeek || !payload.position_before) return;
     Reader& reader = reader_of(event);
-    if (reader.owned.empty() || fact.position_after >= *fact.position_before) return;
+    if (reader.owned.empty() || payload.position_after >= *payload.position_before) return;
     Membership membership = assigns_[*reader.assign].membership;
     reader = {.process = next_process_++, .owned = std::move(reader.owned)};
     assign_owned(event, reader, std::move(membership));
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked& payload) {
     Reader& reader = reader_of(event);
-    reader.owned.erase(std::string(fact.partition));
-    assign_owned(event, reader, {std::string(fact.group), fact.generation});
+    reader.owned.erase(std::string(payload.partition));
+    assign_owned(event, reader, {std::string(payload.group), payload.generation});
 }
 
 /// Merges assignment changes at the same instant into one operation, unless records were delivered
@@ -214,23 +214,24 @@ void HistoryRecorder::add_assign(const sim::Event& event, Reader& reader, Assign
     begin_poll(event, reader);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitBegan& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitBegan& payload) {
     Client& client = client_of(event);
-    const Commit commit{fmt::format("{{{}:{}}}{}", sim::json_quoted(fact.partition), fact.offset,
-                                    fields_of({std::string(fact.group), fact.generation})),
-                        take_process(client)};
+    const Commit commit{
+        fmt::format("{{{}:{}}}{}", sim::json_quoted(payload.partition), payload.offset,
+                    fields_of({std::string(payload.group), payload.generation})),
+        take_process(client)};
     add({event.at, commit.process, Type::kInvoke, Kind::kCommit}, commit.text);
-    client.commits.insert_or_assign({fact.commit, std::string(fact.partition)}, commit);
+    client.commits.insert_or_assign({payload.commit, std::string(payload.partition)}, commit);
 }
 
-void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitEnded& fact) {
+void HistoryRecorder::on(const sim::Event& event, const model::OffsetCommitEnded& payload) {
     Client& client = client_of(event);
-    const auto open = client.commits.extract({fact.commit, std::string(fact.partition)});
+    const auto open = client.commits.extract({payload.commit, std::string(payload.partition)});
     if (!open) return;
     const Commit& commit = open.mapped();
-    const Type type = fact.outcome == model::CommitOutcome::kOk     ? Type::kOk
-                      : fact.outcome == model::CommitOutcome::kFail ? Type::kFail
-                                                                    : Type::kInfo;
+    const Type type = payload.outcome == model::CommitOutcome::kOk     ? Type::kOk
+                      : payload.outcome == model::CommitOutcome::kFail ? Type::kFail
+                                                                       : Type::kInfo;
     add({event.at, commit.process, type, Kind::kCommit}, commit.text);
     if (type != Type::kInfo) client.free_processes.push_back(commit.process);
 }

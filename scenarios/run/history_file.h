@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/native/os/scratch_file.h"
 #include "sim/trace.h"
 
@@ -115,17 +115,17 @@ private:
     };
     using Incarnation = std::pair<std::string, std::uint32_t>;
 
-    void on(const sim::Event& event, const model::SendInvoked& fact);
-    void on(const sim::Event& event, const model::SendEnded& fact);
-    void on(const sim::Event& event, const model::TransactionBegan& fact);
-    void on(const sim::Event& event, const model::TransactionEnded& fact);
-    void on(const sim::Event& event, const model::ReaderAssigned& fact);
-    void on(const sim::Event& event, const model::RecordDelivered& fact);
-    void on(const sim::Event& event, const model::PartitionAssigned& fact);
-    void on(const sim::Event& event, const model::PartitionRevoked& fact);
-    void on(const sim::Event& event, const model::ConsumerPositionSet& fact);
-    void on(const sim::Event& event, const model::OffsetCommitBegan& fact);
-    void on(const sim::Event& event, const model::OffsetCommitEnded& fact);
+    void on(const sim::Event& event, const model::SendInvoked& payload);
+    void on(const sim::Event& event, const model::SendEnded& payload);
+    void on(const sim::Event& event, const model::TransactionBegan& payload);
+    void on(const sim::Event& event, const model::TransactionEnded& payload);
+    void on(const sim::Event& event, const model::ReaderAssigned& payload);
+    void on(const sim::Event& event, const model::RecordDelivered& payload);
+    void on(const sim::Event& event, const model::PartitionAssigned& payload);
+    void on(const sim::Event& event, const model::PartitionRevoked& payload);
+    void on(const sim::Event& event, const model::ConsumerPositionSet& payload);
+    void on(const sim::Event& event, const model::OffsetCommitBegan& payload);
+    void on(const sim::Event& event, const model::OffsetCommitEnded& payload);
     void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
     void add_assign(const sim::Event& event, Reader& reader, Assign assign);
     void on_fault(const sim::Event& event, std::string f, std::string value);

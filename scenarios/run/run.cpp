@@ -10,7 +10,7 @@
 
 #include "checkers/check.h"
 #include "checkers/core/property_table.h"
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/config_notes.h"
@@ -85,7 +85,7 @@ bool is_empty_run(const Plan& plan, const RunResult& result) {
         return false;
     const auto is_violated = [](const checkers::PropertyVerdict& each) {
         return each.caveat || (each.status == checkers::Status::kViolated &&
-                               each.promise == checkers::Promise::kPromised);
+                               each.guaranteed == checkers::Guaranteed::kYes);
     };
     const auto sends = [](const ProducerPlan& each) { return SendStream(each).peek() != nullptr; };
     return !result.served && std::ranges::none_of(result.verdict.properties, is_violated) &&
@@ -165,9 +165,9 @@ private:
     bool has_to_stop();
     void give_up(std::string why) { result_.errors.push_back({std::move(why)}); }
 
-    template <class Fact>
-    void state(const Fact& fact) {
-        simulation_.emit(fact, {.changed = sim::Changed::kYes});
+    template <class Payload>
+    void state(const Payload& event) {
+        simulation_.emit(event, {.changed = sim::Changed::kYes});
     }
 
     const Plan& plan_;
@@ -484,10 +484,11 @@ void Run::finish(bool is_complete) {
     result_.is_empty = is_empty_run(plan_, result_);
     // If the start fails, there is no report that lists the rejected logins and requests. So add
     // the most frequent rejection to the error message.
-    const auto& refusals = result_.verdict.run_impact.refusals;
-    if (!workload_ && !result_.errors.empty() && !refusals.empty()) {
-        const auto most = std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times);
-        result_.errors.front().what += fmt::format("; {}; remedy: {}", most->reason, most->remedy);
+    const auto& rejections = result_.verdict.run_impact.rejections;
+    if (!workload_ && !result_.errors.empty() && !rejections.empty()) {
+        const auto most =
+            std::ranges::max_element(rejections, {}, &checkers::AccessRejection::times);
+        result_.errors.front().what += fmt::format("; {}; remedy: {}", most->reason, most->fix);
     }
     if (options_.on_verdict) options_.on_verdict(result_.verdict);
     observers_.clear();
@@ -584,9 +585,9 @@ void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions)) {
 RunResult run(const Plan& plan, const RunOptions& options) {
     if (has_real_processes(plan) && !options.real) {
         if (runner_for_kafka) return runner_for_kafka(plan, options);
-        RunResult refused;
-        refused.errors.push_back({"this program cannot start Kafka's nodes or clients"});
-        return refused;
+        RunResult rejected;
+        rejected.errors.push_back({"this program cannot start Kafka's nodes or clients"});
+        return rejected;
     }
     return Run(plan, options).go();
 }

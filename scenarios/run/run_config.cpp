@@ -297,11 +297,13 @@ void add_wrong_addresses(checkers::RunConfig& setup, const Plan& plan,
         cluster, *sim::find_by(cluster.nodes, node.id, &model::NodeConfig::id));
     if (all.empty()) return;
     const auto add = [&](const std::string& client, const model::broker::BrokerListener& listener) {
-        const model::metadata::Endpoint& told = listener.advertised;
-        const bool is_own = told.host == node.name() || told.host == model::broker::kOwnIpAddress;
-        if (is_own && sim::find_by(all, sim::Port(told.port), &model::broker::BrokerListener::port))
+        const model::metadata::Endpoint& reported = listener.advertised;
+        const bool is_own =
+            reported.host == node.name() || reported.host == model::broker::kOwnIpAddress;
+        if (is_own &&
+            sim::find_by(all, sim::Port(reported.port), &model::broker::BrokerListener::port))
             return;
-        const std::string address = fmt::format("{}:{}", told.host, told.port);
+        const std::string address = fmt::format("{}:{}", reported.host, reported.port);
         std::string proposed = *present;
         if (const std::size_t at = proposed.find(address); at != proposed.npos)
             proposed.replace(at, address.size(),
@@ -384,9 +386,9 @@ public:
         if (const auto* set = sim::lookup(own->second, std::string(key))) return *set;
         // A key that is not set on the node itself has no value here, even if the cluster sets it.
         if (owner == kBrokers) return "";
-        const config::KeyFacts* facts = config::find_key(
+        const config::KeyDefinition* definition = config::find_key(
             owner == kProducer ? config::Scope::kProducer : config::Scope::kConsumer, key);
-        return std::string(facts ? facts->default_text.value_or("") : "");
+        return std::string(definition ? definition->default_text.value_or("") : "");
     }
 
 private:

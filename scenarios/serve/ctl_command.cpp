@@ -142,7 +142,7 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
     return CtlRequest{"GET", "/api/verdict", verdict_so_far_text};
 }
 
-ExitCode print_refusal(int status, const http::Json& error) {
+ExitCode print_rejection(int status, const http::Json& error) {
     const http::Json& field = error.at("field");
     const std::string why = (field.is_null() ? "" : field.get<std::string>() + ": ") +
                             error.at("error").get<std::string>();
@@ -156,7 +156,7 @@ ExitCode print_refusal(int status, const http::Json& error) {
 /// Some faults are admin requests, such as a reassignment. Waits until the cluster has responded to
 /// such a request, and returns the updated fault. If the wait times out, returns the fault in its
 /// current state. Does not wait if the cluster is paused, because a paused cluster never responds.
-http::Json answered_fault(const http::Json& fault, http::Client& client) {
+http::Json fault_with_response(const http::Json& fault, http::Client& client) {
     if (fault.at("awaits_answer") == false) return fault;
     const auto clock = client.send("GET", "/api/clock");
     if (!clock || http::Json::parse(clock->body).value("paused", true)) return fault;
@@ -172,9 +172,9 @@ ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::
     http::Json json = http::Json::parse(reply.body);
     const bool has_added =
         reply.status == 200 && request.method == "POST" && request.path == "/api/faults";
-    if (has_added) json = answered_fault(json, client);
+    if (has_added) json = fault_with_response(json, client);
     if (common.json) fmt::print("{}", reports::json_text(json, reports::JsonLayout::kDocument));
-    if (reply.status != 200) return print_refusal(reply.status, json);
+    if (reply.status != 200) return print_rejection(reply.status, json);
     if (!common.json && !common.quiet && request.text_of) {
         std::string text = request.text_of(json);
         if (request.path == "/api/cluster") {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "model/config/key_text.h"
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "scenarios/kafka/nodes/addresses.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/run/run.h"

@@ -13,8 +13,8 @@
 #include <system_error>
 #include <utility>
 
-#include "model/facts/security.h"
-#include "model/facts/trial.h"
+#include "model/events/security.h"
+#include "model/events/trial.h"
 #include "reports/story/story.h"
 #include "scenarios/console/interrupt.h"
 #include "scenarios/console/print_error.h"
@@ -163,30 +163,30 @@ void SessionFrontend::on_event(const sim::Event& event) {
     // The gateway subscribed before this object, so rejected() already includes this event.
     if (clients_->rejected().is_latest(event.id)) {
         for (const std::string& each : clients_->rejected().in_words())
-            on_refused("rejected: " + each);
+            on_rejected("rejected: " + each);
     }
     // Do not print failures of real TLS handshakes, because the class Sockets has already reported
     // them in more detail. Their events have a `peer_port` of 0.
     const auto* failed = event.as<model::LoginFailed>();
     if (failed && failed->peer_port != sim::Port(0)) {
-        on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
-                               failed->name));
+        on_rejected(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
+                                failed->name));
     }
     const auto* access = event.as<model::AccessDecided>();
     if (access && !access->allowed && access->question != model::AccessQuestion::kOptional) {
-        on_refused(fmt::format("denied: {} may not {} {} {}", access->principal,
-                               to_string(access->operation), to_string(access->resource_type),
-                               access->resource.empty() ? "(any)" : access->resource));
+        on_rejected(fmt::format("denied: {} may not {} {} {}", access->principal,
+                                to_string(access->operation), to_string(access->resource_type),
+                                access->resource.empty() ? "(any)" : access->resource));
     }
 }
 
-void SessionFrontend::on_refused(const std::string& line) {
+void SessionFrontend::on_rejected(const std::string& line) {
     constexpr std::size_t kLinesMax = 100;
     constexpr std::size_t kLineBytesMax = 200;
     // Shorten and sanitize the line, because it contains names that clients chose.
     std::string shown = line.substr(0, kLineBytesMax);
     std::ranges::replace_if(shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
-    if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
+    if (rejections_.size() < kLinesMax && rejections_.insert(shown).second) say(shown);
 }
 
 // --- The command and its end.

@@ -77,8 +77,8 @@ public:
     /// Prints a line for the user, unless the output is quiet.
     void say(std::string_view line) const;
     /// Prints why a client was rejected. Each distinct text is printed once, up to 100 texts.
-    void on_refused(const std::string& line);
-    bool has_refused() const { return !refusals_.empty(); }
+    void on_rejected(const std::string& line);
+    bool has_rejected() const { return !rejections_.empty(); }
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
 
@@ -107,7 +107,7 @@ private:
     std::filesystem::path path_;
     std::ofstream file_;
     std::optional<std::string> file_error_;
-    std::set<std::string> refusals_;
+    std::set<std::string> rejections_;
     /// The descriptions of the active faults, keyed by fault number.
     std::map<std::int64_t, std::string> active_faults_;
     os::PrivateFolder

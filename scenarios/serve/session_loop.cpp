@@ -118,11 +118,11 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
     header_.library = serve::library_imported_by(options.command);
     const bool is_loopback = os::kind_of_address(options.listen) == os::AddressKind::kLoopback;
     server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
-                    http::Api{mailbox_, steering_, live_report_});
+                    http::ApiSession{mailbox_, steering_, live_report_});
 }
 
 serve::SocketSecurity SessionLoop::with_messages(serve::SocketSecurity security) {
-    security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
+    security.on_rejected = [this](const std::string& line) { session_.on_rejected(line); };
     return security;
 }
 
@@ -242,23 +242,24 @@ std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
 void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& required,
                                  checkers::OutsideEvidence& outside) {
     requests_ += clients_->requests();
-    const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
+    const bool concerns_test =
+        steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
     const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
     // A test suite resets the cluster around each test, which leaves some clusters unused. Such a
     // cluster was not meant to test anything, so ignore its expectations.
-    if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
+    if (!concerns_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
         std::erase_if(result.errors,
                       [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
         required.expectations.clear();
         required.has_limits = false;
         outside.unknowns.clear();
     }
-    if (is_of_test)
+    if (concerns_test)
         required.expects_loss =
             steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
     // Do not report missing checks for a test. A test has its own assertions, and often has no
     // scenario file to which a check could be added.
-    if (is_of_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
+    if (concerns_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
     for (const std::string& each : session_.obstacles()) outside.unknowns.push_back(each);
     if (source_.is_resetting() || options_.command.empty()) return;
     outside.command_failure = session_.command_failure();
@@ -298,7 +299,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
         std::erase_if(result.notes,
                       [&](const std::string& each) { return each.ends_with(unread); });
     }
-    if (const auto behind = source_.behind_most(); behind >= sim::Duration::seconds(1)) {
+    if (const auto behind = source_.max_behind(); behind >= sim::Duration::seconds(1)) {
         result.notes.push_back(fmt::format(
             "the cluster fell {} s behind real time, so its faults were late, and clients "
             "may have timed out",
@@ -365,7 +366,7 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
     return print_error(
         ExitCode::kNothingRan,
         fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
-                    session_.has_refused()
+                    session_.has_rejected()
                         ? "its connections were refused"
                         : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
                           "foreground, since its descendants end with it"));

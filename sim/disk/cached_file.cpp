@@ -90,7 +90,7 @@ void CachedFile::cut(std::int64_t size) {
     }
     release(released);
     size_ = size;
-    size_least_ = std::min(size_least_, size);
+    min_size_ = std::min(min_size_, size);
     size_is_dirty_ = true;
 }
 

@@ -92,16 +92,16 @@ private:
     struct Writeback {
         std::vector<std::uint32_t> pages;
         std::int64_t size;
-        std::int64_t size_least;
+        std::int64_t min_size;
         Instant until;
         SyncOutcome fate;
     };
-    /// Unsynced data of a file; `size_least` is the smallest size that the file had since.
+    /// Unsynced data of a file; `min_size` is the smallest size that the file had since.
     struct Layer {
         UnsyncedLayer which;
         const std::vector<std::uint32_t>& pages;
         std::int64_t size;
-        std::int64_t size_least;
+        std::int64_t min_size;
     };
 
     std::size_t pages_to_take(std::int64_t offset, std::size_t bytes) const;
@@ -127,7 +127,7 @@ private:
 
     std::vector<Page> pages_;  // Covers the cached, the durable and the writeback size.
     std::int64_t size_ = 0;
-    std::int64_t size_least_ = 0;  // Smallest size since the last sync began.
+    std::int64_t min_size_ = 0;  // Smallest size since the last sync began.
     std::int64_t durable_size_ = 0;
     bool size_is_dirty_ = false;
     std::vector<std::uint32_t> dirty_pages_;  // Without duplicates, in the order of becoming dirty.

@@ -21,17 +21,17 @@ void CachedFile::begin_writeback(Instant until, SyncOutcome fate) {
         pages_[page].begin_writeback(used_of(page, size_));
     }
     writeback_.size = size_;
-    writeback_.size_least = size_least_;
+    writeback_.min_size = min_size_;
     writeback_.until = until;
     writeback_.fate = fate;
-    size_least_ = size_;
+    min_size_ = size_;
     size_is_dirty_ = false;
 }
 
 void CachedFile::end_writeback() {
     writeback_in_flight_ = false;
     if (writeback_.fate == SyncOutcome::kDurable) {
-        if (writeback_.size_least < durable_size_) cut_durable(writeback_.size_least);
+        if (writeback_.min_size < durable_size_) cut_durable(writeback_.min_size);
         for (const std::uint32_t page : writeback_.pages) pages_[page].end_writeback();
         durable_size_ = writeback_.size;
     } else {
@@ -59,11 +59,10 @@ std::optional<PowerLossEffect> CachedFile::lose_power(Instant now, PowerCut& cut
     finish_writeback(now);
     PowerLossEffect toll{size_, 0, 0, 0, clean_but_lost_pages()};
     if (writeback_in_flight_) {
-        survive(
-            {UnsyncedLayer::kWriteback, writeback_.pages, writeback_.size, writeback_.size_least},
-            cut, toll);
+        survive({UnsyncedLayer::kWriteback, writeback_.pages, writeback_.size, writeback_.min_size},
+                cut, toll);
     }
-    if (dirty()) survive({UnsyncedLayer::kCached, dirty_pages_, size_, size_least_}, cut, toll);
+    if (dirty()) survive({UnsyncedLayer::kCached, dirty_pages_, size_, min_size_}, cut, toll);
     toll.size = durable_size_;
     forget_all_but_durable();
     const bool touched = toll.pages_kept + toll.pages_torn + toll.pages_lost > 0;
@@ -82,14 +81,14 @@ std::uint64_t CachedFile::clean_but_lost_pages() const {
 
 void CachedFile::survive(const Layer& layer, PowerCut& cut, PowerLossEffect& toll) {
     // The truncation comes first. If it is undone, later writes behind it are undone, too.
-    const bool truncated = layer.size_least < durable_size_;
+    const bool truncated = layer.min_size < durable_size_;
     const bool undone = truncated && !cut.truncation_survives();
-    if (truncated && !undone) cut_durable(layer.size_least);
+    if (truncated && !undone) cut_durable(layer.min_size);
 
     std::vector<std::int64_t> reached;
     for (const std::uint32_t page : layer.pages) {
         const std::int64_t begin = begin_of_page(page);
-        const bool barred = undone && end_of_page(page) > layer.size_least;
+        const bool barred = undone && end_of_page(page) > layer.min_size;
         const SectorMask sectors = barred ? kNoSector : cut.surviving_sectors();
         if (begin < layer.size) count(sectors, toll);
         if (sectors == kNoSector) continue;
@@ -118,7 +117,7 @@ void CachedFile::forget_all_but_durable() {
     }
     all_resident_ = held_pages_ == 0;
     size_ = durable_size_;
-    size_least_ = durable_size_;
+    min_size_ = durable_size_;
     size_is_dirty_ = false;
     dirty_pages_.clear();
     writeback_.pages.clear();

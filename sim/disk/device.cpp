@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 

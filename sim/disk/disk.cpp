@@ -1,6 +1,6 @@
 #include "sim/disk/disk.h"
 
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/disk/path.h"
 #include "sim/disk/subject.h"
 #include "sim/host.h"

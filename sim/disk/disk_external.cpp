@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/disk/disk.h"
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/disk/subject.h"
 #include "sim/host.h"
 #include "sim/simulation.h"
@@ -68,8 +68,8 @@ void Disk::lose_power() {
 }
 
 void Disk::report(CachedFile& file, const PowerLossEffect& toll) {
-    const std::int64_t size_most = std::max(toll.size_before, toll.size);
-    const Subject touched = bytes_of_file(parts_.host, file, {0, size_most});
+    const std::int64_t max_size = std::max(toll.size_before, toll.size);
+    const Subject touched = bytes_of_file(parts_.host, file, {0, max_size});
     parts_.host.simulation().emit(FileLostPower{parts_.host.id(), toll.size_before, toll.size,
                                                 toll.pages_kept, toll.pages_torn, toll.pages_lost},
                                   {.changed = Changed::kYes, .subjects = {touched}});

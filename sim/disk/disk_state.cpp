@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/disk/subject.h"
 #include "sim/simulation.h"
 

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/disk/subject.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
@@ -52,7 +52,7 @@ Result<DataFault, DiskError> DiskFaultSet::let_through(Fiber& fiber, DiskOperati
         if (!fault.when.hits(installed.seen, random_)) continue;
         installed.hits += 1;
         host_.simulation().emit(
-            DiskFaultStruck{host_.id(), id, path, operation, name_of(fault.effect)},
+            DiskFaultFired{host_.id(), id, path, operation, name_of(fault.effect)},
             {.changed = Changed::kYes, .subjects = {whole_file(host_, path)}});
         striking.emplace_back(id, installed.fault);
     }

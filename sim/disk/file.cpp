@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "sim/disk/disk_state.h"
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "sim/disk/subject.h"
 
 namespace assize::sim {

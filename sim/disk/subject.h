@@ -12,10 +12,10 @@ namespace assize::sim {
 /// Returns the name of a path in facts: "host:path".
 NameId name_of_path(Host& host, std::string_view path);
 
-/// Returns a path as subject of a fact, with the maximum range of bytes.
+/// Returns a path as subject of an event, with the maximum range of bytes.
 Subject whole_file(Host& host, std::string_view path);
 
-/// A range of bytes of a file, as subject of a fact.
+/// A range of bytes of a file, as subject of an event.
 struct ByteRange {
     std::int64_t begin;
     std::int64_t end;

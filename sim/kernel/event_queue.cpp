@@ -10,7 +10,7 @@ EventQueue::EventQueue(PostingOrder& order) : order_(order) {
     add_keys();
 }
 
-EventQueue::Ticket EventQueue::append(Instant at, Event::Handler handler, void* object,
+EventQueue::Ticket EventQueue::append(Instant at, ScheduledCall::Handler handler, void* object,
                                       std::uint64_t argument) {
     if (first_free_ == kNoSlot) add_slots();
     const std::uint32_t slot = first_free_;

@@ -14,7 +14,7 @@ namespace assize::sim::kernel {
 
 /// An event: calls `handler(object, argument)`. The handler runs on the current stack, whichever
 /// that is, so it must be short: queue a value, wake a fiber, or spawn one for the rest.
-struct Event {
+struct ScheduledCall {
     using Handler = void (*)(void* object, std::uint64_t argument) noexcept;
 
     Handler handler;
@@ -69,7 +69,7 @@ public:
     explicit EventQueue(PostingOrder& order);
 
     /// Requires: `at` is not before the origin of time.
-    Ticket push(Instant at, const Event& event) {
+    Ticket push(Instant at, const ScheduledCall& event) {
         if (!has_hole()) return append(at, event.handler, event.object, event.argument);
         const std::uint64_t bits = occupy(std::exchange(hole_slot_, kNoSlot), event);
         replace_root(make_key(at, bits));
@@ -97,7 +97,7 @@ public:
 
     /// Removes and returns the first event. Requires: next_time() was just called and was not
     /// never().
-    Event pop() {
+    ScheduledCall pop() {
         hole_slot_ = static_cast<std::uint32_t>(low_half(root())) & kSlotMask;
         Slot& place = slots_[hole_slot_];
         place.bits = kNoTicket;
@@ -111,8 +111,8 @@ private:
     using Key = UnsignedWide;
 
     struct Slot {
-        Event event;         // event.argument links the free slots.
-        std::uint64_t bits;  // Ticket of the event in the slot; kNoTicket if free.
+        ScheduledCall event;  // event.argument links the free slots.
+        std::uint64_t bits;   // Ticket of the event in the slot; kNoTicket if free.
     };
 
     static constexpr unsigned kSlotBits = 24;
@@ -139,7 +139,7 @@ private:
 
     const Key& root() const { return keys_[kRoot]; }
     bool has_hole() const { return hole_slot_ != kNoSlot; }
-    std::uint64_t occupy(std::uint32_t slot, const Event& event) {
+    std::uint64_t occupy(std::uint32_t slot, const ScheduledCall& event) {
         const std::uint64_t bits = (order_.next++ << kSlotBits) | slot;
         slots_[slot] = Slot{event, bits};
         return bits;
@@ -213,7 +213,7 @@ private:
 
     // Rare paths are not inlined, so that the common path keeps its registers. They take the fields
     // of an event by value, since an object whose address is taken must lie in memory.
-    [[gnu::noinline]] Ticket append(Instant at, Event::Handler handler, void* object,
+    [[gnu::noinline]] Ticket append(Instant at, ScheduledCall::Handler handler, void* object,
                                     std::uint64_t argument);
     [[gnu::noinline]] void settle();
     void close_hole();

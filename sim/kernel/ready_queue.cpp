@@ -9,13 +9,13 @@ namespace assize::sim::kernel {
 namespace {
 
 // Priorities of new fibers are not below this one. Lower ones are for changes.
-constexpr std::uint64_t kLeastOfNew = std::uint64_t{1} << 32;
+constexpr std::uint64_t kMinOfNew = std::uint64_t{1} << 32;
 
 }  // namespace
 
 std::uint64_t ReadyQueue::draw_priority() {
     if (order_ != ReadyOrder::kPriority) return 0;
-    return kLeastOfNew + random_.below(~kLeastOfNew);
+    return kMinOfNew + random_.below(~kMinOfNew);
 }
 
 void ReadyQueue::put_next_first() {
@@ -25,7 +25,7 @@ void ReadyQueue::put_next_first() {
     }
     if (changes_done_ < changes_.size() && changes_[changes_done_] <= steps_) {
         changes_done_ += 1;
-        ring_[highest()]->priority_ = kLeastOfNew - changes_done_;
+        ring_[highest()]->priority_ = kMinOfNew - changes_done_;
     }
     steps_ += 1;
     std::swap(ring_[0], ring_[highest()]);

@@ -57,7 +57,7 @@ private:
     std::uint32_t any();
     std::uint32_t highest();
 
-    Ring<Fiber*> ring_;
+    RingBuffer<Fiber*> ring_;
     ReadyOrder order_;
     Random random_;
     std::vector<std::uint64_t> changes_;

@@ -10,12 +10,12 @@ namespace assize::sim::kernel {
 /// A queue optimized for a single value, which it stores in itself. Further values lie in a ring
 /// buffer that doubles when it is full.
 template <class T>
-class Ring {
+class RingBuffer {
 public:
-    Ring() = default;
-    Ring(const Ring&) = delete;
-    Ring& operator=(const Ring&) = delete;
-    ~Ring() {
+    RingBuffer() = default;
+    RingBuffer(const RingBuffer&) = delete;
+    RingBuffer& operator=(const RingBuffer&) = delete;
+    ~RingBuffer() {
         while (head_ != tail_) pop_of_others();
         deallocate();
     }

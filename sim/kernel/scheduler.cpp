@@ -178,7 +178,7 @@ void Scheduler::arm_timer(Fiber& fiber) {
 [[gnu::noinline]] void Scheduler::add_timer(Fiber& fiber) {
     const std::size_t armed = fiber.timers_armed_;
     const Instant at = std::max(fiber.deadline_, now_);
-    timers_.push(at, Event{nullptr, &fiber, 0});
+    timers_.push(at, ScheduledCall{nullptr, &fiber, 0});
     if (armed == fiber.timers_.size()) {
         // Drops the latest timer: it will fire and do nothing.
         std::rotate(fiber.timers_.begin(), fiber.timers_.begin() + 1, fiber.timers_.end());
@@ -239,7 +239,7 @@ bool Scheduler::handle_next_event() {
         if (timers_.is_before(events_)) return handle_next_timer();
         if (at > limit_) return false;
     }
-    const Event event = events_.pop();
+    const ScheduledCall event = events_.pop();
     now_ = at;
     events_handled_ += 1;
     event.handler(event.object, event.argument);

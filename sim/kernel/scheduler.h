@@ -60,7 +60,7 @@ public:
 
     /// Posts an event. Requires: `at` is not in the past.
     /// Inline, so that the event need not be stored in memory for a call.
-    EventQueue::Ticket post(Instant at, const Event& event) {
+    EventQueue::Ticket post(Instant at, const ScheduledCall& event) {
         INVARIANT(at >= now_, "an event is posted for the past: time would go backwards");
         return events_.push(at, event);
     }

@@ -6,7 +6,7 @@
 
 #include "sim/containers.h"
 #include "sim/host.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/simulation.h"
 
 namespace assize::sim {

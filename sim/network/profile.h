@@ -18,7 +18,7 @@ struct LinkProfile {
     /// Retransmission of lost packets: the first interval, which doubles up to the second value;
     /// the sender gives up after the third.
     Duration retransmit_first = 200_ms;
-    Duration retransmit_most = 120_s;
+    Duration max_retransmit = 120_s;
     Duration give_up_after = 900_s;
 
     bool operator==(const LinkProfile&) const = default;

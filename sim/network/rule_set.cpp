@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/simulation.h"
 
 namespace assize::sim {
@@ -91,9 +91,9 @@ FrameDecision RuleSet::judge(const FrameInTransit& frame, const Subject& subject
 
 void RuleSet::apply(Installed& by, const Verdict& verdict, const FrameInTransit& frame,
                     const Subject& subject, FrameDecision& so_far) {
-    const auto state = [&](const auto& fact) {
+    const auto state = [&](const auto& event) {
         simulation_.emit(
-            fact, {.changed = Changed::kYes, .subjects = {subject}, .message = frame.message});
+            event, {.changed = Changed::kYes, .subjects = {subject}, .message = frame.message});
     };
     if (verdict.delay != Duration::zero()) {
         state(FrameDelayed{by.id, frame.connection, verdict.delay});

@@ -25,7 +25,7 @@ struct FrameDecision {
     std::vector<std::uint64_t> flipped;     // Positions of flipped bits in the frame.
 };
 
-/// The installed rules, combined: see Rule for how. Emits facts about their
+/// The installed rules, combined: see Rule for how. Emits events about their
 /// effects.
 class RuleSet {
 public:

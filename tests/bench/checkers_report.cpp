@@ -100,23 +100,23 @@ std::optional<Measured> measure(std::uint64_t operations) {
     return rounds[kRounds / 2];
 }
 
-// The facts of a run without faults.
-struct LegalFacts {
+// The events of a run without faults.
+struct LegalEvents {
     const char* figure;
     checkers::RunConfig (*setup)();
     void (*tell)(sim::Trace& trace, std::int64_t records);
 };
-constexpr std::array<LegalFacts, 2> kLegalFacts = {
+constexpr std::array<LegalEvents, 2> kLegalEvents = {
     {{"judged_records_per_s", checkers::setup_of_legal_run, checkers::tell_legal_run},
      {"judged_pipeline_records_per_s", checkers::setup_of_legal_pipeline,
       checkers::tell_legal_pipeline}}};
 
-// Does the work of a run, up to the verdict, including the emission of facts.
-bool judge(const LegalFacts& facts, std::uint64_t records, const std::string& result) {
+// Does the work of a run, up to the verdict, including the emission of events.
+bool judge(const LegalEvents& events, std::uint64_t records, const std::string& result) {
     const auto begin = std::chrono::steady_clock::now();
     sim::Trace trace;
-    checkers::CheckerSet judge(facts.setup(), trace);
-    facts.tell(trace, static_cast<std::int64_t>(records));
+    checkers::CheckerSet judge(events.setup(), trace);
+    events.tell(trace, static_cast<std::int64_t>(records));
     const checkers::Verdict verdict = judge.finish({});
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
     std::ofstream(result) << took.count();
@@ -124,9 +124,9 @@ bool judge(const LegalFacts& facts, std::uint64_t records, const std::string& re
     return decided && decided->status == checkers::Status::kHeld;
 }
 
-std::optional<Measured> measure_judge(const LegalFacts& facts, std::uint64_t records) {
+std::optional<Measured> measure_judge(const LegalEvents& events, std::uint64_t records) {
     const ScratchFile result;
-    const auto rss_mib = rss_mib_of([&] { return judge(facts, records, result.path()); });
+    const auto rss_mib = rss_mib_of([&] { return judge(events, records, result.path()); });
     if (!rss_mib) return std::nullopt;
     Measured measured{.seconds = 0, .rss_mib = *rss_mib};
     std::ifstream(result.path()) >> measured.seconds;
@@ -148,14 +148,14 @@ std::optional<Figures> measure_checkers() {
              {"ops_per_s", static_cast<double>(operations) / measured->seconds},
              {"rss_mib", measured->rss_mib}});
     }
-    for (const LegalFacts& facts : kLegalFacts) {
+    for (const LegalEvents& events : kLegalEvents) {
         for (const std::uint64_t records : kOperations) {
-            const auto measured = measure_judge(facts, records);
+            const auto measured = measure_judge(events, records);
             if (!measured) {
                 fmt::print(stderr, "a run of {} records could not be judged\n", records);
                 return std::nullopt;
             }
-            figures[facts.figure].push_back(
+            figures[events.figure].push_back(
                 {{"records", records},
                  {"records_per_s", static_cast<double>(records) / measured->seconds},
                  {"rss_mib", measured->rss_mib}});
@@ -173,13 +173,13 @@ void print_checkers(const Figures& figures) {
         fmt::print("{:>12.0f} {:>16.0f} {:>10.2f} {:>10.1f}\n", ops, ops_per_s, ops / ops_per_s,
                    each["rss_mib"].get<double>());
     }
-    for (const LegalFacts& facts : kLegalFacts) {
-        const bool is_pipeline = &facts == &kLegalFacts.back();
+    for (const LegalEvents& events : kLegalEvents) {
+        const bool is_pipeline = &events == &kLegalEvents.back();
         fmt::print(
             "\nThe facts of a run without faults, told and judged, {}\n",
             is_pipeline ? "half of the records results of a pipeline" : "three readings a record");
         fmt::print("{:>12} {:>16} {:>10} {:>10}\n", "records", "records/s", "s", "MiB");
-        for (const auto& each : figures[facts.figure]) {
+        for (const auto& each : figures[events.figure]) {
             const double records = each["records"].get<double>();
             const double records_per_s = each["records_per_s"].get<double>();
             fmt::print("{:>12.0f} {:>16.0f} {:>10.2f} {:>10.1f}\n", records, records_per_s,

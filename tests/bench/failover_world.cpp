@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/client/admin/admin.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 

@@ -41,7 +41,7 @@ void FiberRing::on_delivery(void* place, std::uint64_t) noexcept {
 
 void FiberRing::post(sim::Duration after, std::uint32_t to) {
     simulation_.scheduler().post(simulation_.now() + after,
-                                 sim::kernel::Event{&on_delivery, inboxes_[to], to});
+                                 sim::kernel::ScheduledCall{&on_delivery, inboxes_[to], to});
 }
 
 // Inlines post(), as the bare ring does.

@@ -50,8 +50,8 @@ auto or_throw(Result result) {
     return std::move(*result);
 }
 
-void require_answer(bool has_answered) {
-    if (!has_answered) throw std::runtime_error("the node does not answer");
+void require_response(bool has_responded) {
+    if (!has_responded) throw std::runtime_error("the node does not answer");
 }
 
 model::wire::ProduceRequest produce_of_one_record() {
@@ -93,7 +93,7 @@ void create_topic(sim::Fiber& fiber, supervisor::EventLoop& loop, const real::Re
         const auto written = socket.call(fiber, produce_of_one_record(), 9, end);
         if (written && !is_error(first_error(*written))) return;
     }
-    require_answer(false);
+    require_response(false);
 }
 
 /// The fiber is the simulated client. A thread has the other two paths, while the loop goes on.
@@ -107,22 +107,22 @@ void measure_paths(sim::Fiber& fiber, const real::Addresses& addresses, sim::Con
     for (int turn = -kTurnsToWarmUp; turn < kTurnsMeasured; ++turn) {
         if (turn == 0) trips = {trips.name, trips.request};
         time_turn(trips.from_client, [&] {
-            require_answer(client.send(fiber, trips.request) &&
-                           client.receive(fiber, 4096, fiber.after(30_s)));
+            require_response(client.send(fiber, trips.request) &&
+                             client.receive(fiber, 4096, fiber.after(30_s)));
         });
-        bool has_answered = true;
+        bool has_responded = true;
         std::atomic<bool> is_done = false;
         std::jthread caller([&] {
             time_turn(trips.direct, [&] {
-                has_answered = has_answered && call_from_thread(direct, trips.request);
+                has_responded = has_responded && call_from_thread(direct, trips.request);
             });
             time_turn(trips.from_node, [&] {
-                has_answered = has_answered && call_from_thread(relayed, trips.request);
+                has_responded = has_responded && call_from_thread(relayed, trips.request);
             });
             is_done = true;
         });
         while (!is_done) fiber.sleep(10_ms);
-        require_answer(has_answered);
+        require_response(has_responded);
     }
 }
 
@@ -175,7 +175,7 @@ Figures measure_with(real::Nodes& nodes) {
         fiber.sleep(100_ms);
         auto client =
             simulation.network().connect(fiber, {host.id(), proxy->simulated_port(broker)});
-        require_answer(client.has_value());
+        require_response(client.has_value());
         for (RoundTrips trips :
              {RoundTrips{"produce", encode_request({wire::ApiKey::kProduce, 9, 1, "b"},
                                                    produce_of_one_record())},

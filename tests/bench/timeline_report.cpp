@@ -21,8 +21,8 @@ namespace assize::bench {
 
 namespace {
 
-constexpr std::uint64_t kFacts = 100'000;
-constexpr std::uint64_t kManyFacts = 1'000'000;
+constexpr std::uint64_t kEvents = 100'000;
+constexpr std::uint64_t kManyEvents = 1'000'000;
 constexpr int kTimelineRounds = 3;
 
 // Folder for the files of the benchmark, deleted by the destructor.
@@ -73,30 +73,30 @@ scenarios::Plan plan_that_goes_on_for(std::int64_t seconds) {
 
 class Counter final : public sim::TraceSubscriber {
 public:
-    Counter(sim::Trace& trace, std::uint64_t& facts) : trace_(trace), facts_(facts) {
+    Counter(sim::Trace& trace, std::uint64_t& events) : trace_(trace), events_(events) {
         trace_.subscribe(*this);
     }
     ~Counter() override { trace_.unsubscribe(*this); }
     Counter(const Counter&) = delete;
     Counter& operator=(const Counter&) = delete;
-    void on_event(const sim::Event& event) override { facts_ = event.id.value(); }
+    void on_event(const sim::Event& event) override { events_ = event.id.value(); }
 
 private:
     sim::Trace& trace_;
-    std::uint64_t& facts_;
+    std::uint64_t& events_;
 };
 
-// Stops a run after this number of facts in its trace file. Returns none if it had fewer.
+// Stops a run after this number of events in its trace file. Returns none if it had fewer.
 std::optional<checkers::Verdict> write_trace(const std::filesystem::path& path,
-                                             std::uint64_t facts) {
+                                             std::uint64_t events) {
     std::uint64_t written = 0;
     scenarios::RunOptions options{.trace_file = path.string()};
     options.observers.push_back(
         [&](sim::Trace& trace) { return std::make_unique<Counter>(trace, written); });
-    options.interrupted = [&] { return written >= facts; };
-    const auto seconds = static_cast<std::int64_t>(facts / 1'000);
+    options.interrupted = [&] { return written >= events; };
+    const auto seconds = static_cast<std::int64_t>(events / 1'000);
     const auto result = scenarios::run(plan_that_goes_on_for(seconds), options);
-    if (written < facts || !result.file_errors.empty()) return std::nullopt;
+    if (written < events || !result.file_errors.empty()) return std::nullopt;
     return result.verdict;
 }
 
@@ -116,10 +116,10 @@ std::optional<double> draw_all(const std::filesystem::path& folder,
     return took.count();
 }
 
-std::optional<double> measure_timeline(std::uint64_t facts) {
+std::optional<double> measure_timeline(std::uint64_t events) {
     const ScratchFolder folder;
     if (folder.path().empty()) return std::nullopt;
-    const auto verdict = write_trace(folder.path() / "trace.jsonl.zst", facts);
+    const auto verdict = write_trace(folder.path() / "trace.jsonl.zst", events);
     if (!verdict) return std::nullopt;
     std::array<double, kTimelineRounds> rounds{};
     for (double& seconds : rounds) {
@@ -134,11 +134,11 @@ std::optional<double> measure_timeline(std::uint64_t facts) {
 }  // namespace
 
 std::optional<Figures> measure_timeline() {
-    const auto some = measure_timeline(kFacts);
-    const auto many = measure_timeline(kManyFacts);
+    const auto some = measure_timeline(kEvents);
+    const auto many = measure_timeline(kManyEvents);
     if (!some || !many) {
         fmt::print(stderr, "a trace of {} facts could not be made or drawn\n",
-                   some ? kManyFacts : kFacts);
+                   some ? kManyEvents : kEvents);
         return std::nullopt;
     }
     return Figures{{"timeline_100k_s", *some}, {"timeline_1m_s", *many}};
@@ -147,8 +147,8 @@ std::optional<Figures> measure_timeline() {
 void print_timeline(const Figures& figures) {
     fmt::print("The trace file of a run, read, cut down to what matters and drawn as SVG\n");
     fmt::print("{:>12} {:>10}\n", "events", "s");
-    fmt::print("{:>12} {:>10.2f}\n", kFacts, figures["timeline_100k_s"].get<double>());
-    fmt::print("{:>12} {:>10.2f}\n", kManyFacts, figures["timeline_1m_s"].get<double>());
+    fmt::print("{:>12} {:>10.2f}\n", kEvents, figures["timeline_100k_s"].get<double>());
+    fmt::print("{:>12} {:>10.2f}\n", kManyEvents, figures["timeline_1m_s"].get<double>());
 }
 
 }  // namespace assize::bench

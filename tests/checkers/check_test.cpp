@@ -9,15 +9,16 @@
 #include "checkers/core/property_table.h"
 #include "checkers/invariants/invariant_table.h"
 #include "checkers/properties/white_box_property.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
 
 using testing::ElementsAre;
 
-PropertyVerdict property(std::string name, Status status, Promise promise = Promise::kPromised) {
-    return {.name = std::move(name), .promise = promise, .reason = "", .status = status};
+PropertyVerdict property(std::string name, Status status,
+                         Guaranteed guaranteed = Guaranteed::kYes) {
+    return {.name = std::move(name), .guaranteed = guaranteed, .reason = "", .status = status};
 }
 
 Result result(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations = {}) {
@@ -40,8 +41,8 @@ TEST(SumUp, a_promise_that_is_broken_makes_a_run_that_is_violated) {
 }
 
 TEST(SumUp, what_was_not_promised_does_not_count) {
-    EXPECT_EQ(result({property("a", Status::kViolated, Promise::kNone),
-                      property("b", Status::kUndecided, Promise::kNone)}),
+    EXPECT_EQ(result({property("a", Status::kViolated, Guaranteed::kNo),
+                      property("b", Status::kUndecided, Guaranteed::kNo)}),
               Result::kHeld);
 }
 
@@ -56,7 +57,7 @@ TEST(SumUp, what_is_expected_to_break_may_break) {
     EXPECT_EQ(result({property("a", Status::kUndecided)}, {{"a", Status::kUndecided}}),
               Result::kHeld);
     EXPECT_EQ(
-        result({property("a", Status::kViolated, Promise::kNone)}, {{"a", Status::kViolated}}),
+        result({property("a", Status::kViolated, Guaranteed::kNo)}, {{"a", Status::kViolated}}),
         Result::kHeld);
 }
 
@@ -68,7 +69,7 @@ TEST(SumUp, what_is_expected_to_break_and_holds_is_a_violation) {
 }
 
 TEST(SumUp, an_expectation_to_hold_that_breaks_is_a_violation_even_without_a_promise) {
-    EXPECT_EQ(result({property("a", Status::kViolated, Promise::kNone)}, {{"a", Status::kHeld}}),
+    EXPECT_EQ(result({property("a", Status::kViolated, Guaranteed::kNo)}, {{"a", Status::kHeld}}),
               Result::kViolated);
 }
 
@@ -96,7 +97,7 @@ TEST(SumUp, properties_are_sorted_and_expectations_marked) {
 // --- CheckerSet itself.
 
 TEST(CheckerSet, each_property_is_answered_once) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     std::set<std::string> names;
     for (const PropertyVerdict& each : trial.finish().properties) {
         EXPECT_TRUE(names.insert(each.name).second) << each.name << " twice";
@@ -110,7 +111,7 @@ TEST(CheckerSet, each_property_is_answered_once) {
 }
 
 TEST(CheckerSet, the_verdict_has_each_property_of_the_table_in_its_order) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     const Verdict& verdict = trial.finish();
     // Only sessions have the guarantees about real clients.
     std::vector<const PropertyRow*> rows;
@@ -126,7 +127,7 @@ TEST(CheckerSet, the_verdict_has_each_property_of_the_table_in_its_order) {
 }
 
 TEST(CheckerSet, each_invariant_of_the_white_box_belongs_to_a_property_that_is_answered) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     const Verdict& verdict = trial.finish();
     EXPECT_GE(all_invariants().size(), 38u);
     for (const InvariantRow& row : all_invariants()) {
@@ -143,13 +144,13 @@ TEST(CheckerSet, each_property_of_the_white_box_has_an_invariant) {
 }
 
 TEST(CheckerSet, a_good_run_holds) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.assign("consumer-1");
     trial.fault();
     for (std::int64_t n = 0; n < 5; ++n) {
         trial.write(n);
-        trial.deliver("consumer-1", n, ToldTrial::value_of(n));
+        trial.deliver("consumer-1", n, ScriptedTrial::value_of(n));
     }
     trial.phase(model::Phase::kHealing);
     trial.healed(true);
@@ -163,8 +164,9 @@ TEST(CheckerSet, a_good_run_holds) {
 
 class JudgeThatStops : public testing::Test {
 protected:
-    ToldTrial trial{ToldTrial::usual(),
-                    {.on_violation = [this](Property property) { broken.emplace_back(property); }}};
+    ScriptedTrial trial{ScriptedTrial::usual(), {.on_violation = [this](Property property) {
+                            broken.emplace_back(property);
+                        }}};
     std::vector<Property> broken;
 };
 

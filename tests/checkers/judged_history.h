@@ -11,15 +11,15 @@
 #include "checkers/check.h"
 #include "tests/checkers/fired.h"
 #include "tests/checkers/outcomes.h"
-#include "tests/checkers/told_history.h"
+#include "tests/checkers/scripted_history.h"
 
 namespace assize::checkers {
 
 /// A history that is told by hand to a CheckerSet. Its brokers are "broker-1" and so on.
-class JudgedHistory : public ToldHistory {
+class JudgedHistory : public ScriptedHistory {
 public:
     JudgedHistory(RunConfig setup, CheckerSetOptions options, sim::Duration step)
-        : ToldHistory(step), judge_(std::move(setup), trace_, std::move(options)) {}
+        : ScriptedHistory(step), judge_(std::move(setup), trace_, std::move(options)) {}
     ~JudgedHistory() {
         note_fired(judge_.white_box());
         if (!verdict_) return;
@@ -30,10 +30,10 @@ public:
         return "broker-" + std::to_string(broker);
     }
 
-    /// Tells a fact of a broker about its log of the current partition.
+    /// Tells an event of a broker about its log of the current partition.
     template <class F>
-    sim::EventId tell_log(std::int32_t broker, const F& fact) {
-        return tell(broker_name(broker), fact);
+    sim::EventId tell_log(std::int32_t broker, const F& event) {
+        return tell(broker_name(broker), event);
     }
 
     CheckerSet& judge() { return judge_; }
@@ -75,7 +75,7 @@ protected:
                    .broker = 1, .topic_id = topic_id_, .from = from, .to = to, .reason = reason});
     }
 
-    /// Returns the fact that broker 3 has applied the metadata record at that offset.
+    /// Returns the event that broker 3 has applied the metadata record at that offset.
     static model::MetadataApplied metadata_applied(std::int64_t offset, std::int32_t epoch) {
         return {.node = 3,
                 .from = offset,
@@ -100,12 +100,12 @@ inline PropertyVerdict decided(const Findings& findings) {
     return Decision(cluster.contract(), cluster.attribution(), {}).verdict_on(findings);
 }
 
-/// Gives the facts of a history to collectors that are no part of its checkers.
+/// Gives the events of a history to collectors that are no part of its checkers.
 class Tap final : public sim::TraceSubscriber {
 public:
-    explicit Tap(ToldHistory& history) : trace_(history.trace()) { trace_.subscribe(*this); }
+    explicit Tap(ScriptedHistory& history) : trace_(history.trace()) { trace_.subscribe(*this); }
     template <class Collector>
-    Tap(ToldHistory& history, Collector& collector) : Tap(history) {
+    Tap(ScriptedHistory& history, Collector& collector) : Tap(history) {
         router_.add(collector);
     }
     ~Tap() override { trace_.unsubscribe(*this); }

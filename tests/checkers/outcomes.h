@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// "held*", "violated unclean-leader-election". "violated*" has no known cause.
 inline std::string in_short(const PropertyVerdict& verdict) {
     return fmt::format("{}{}{}{}", to_string(verdict.status),
-                       verdict.promise == Promise::kPromised ? "*" : "", verdict.caveat ? " " : "",
+                       verdict.guaranteed == Guaranteed::kYes ? "*" : "", verdict.caveat ? " " : "",
                        verdict.caveat ? verdict.caveat->id : "");
 }
 

@@ -47,7 +47,7 @@ TEST_F(MissingOnRealNodes, a_refuted_loss_does_not_hide_a_real_one) {
 TEST_F(MissingOnRealNodes, a_share_group_has_each_record_in_one_class) {
     using enum share::Acknowledgement;
     const sim::EventId early(1), late(2);
-    share::History history;
+    share::ShareGroupHistory history;
     for (std::int64_t i = 0; i < 4; ++i) history.log.insert({{"orders-0", i}, {early, late}});
     history.groups["queue"] = {.topics = {"orders"},
                                .began = late,

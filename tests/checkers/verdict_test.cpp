@@ -11,8 +11,8 @@
 namespace assize::checkers {
 namespace {
 
-PropertyVerdict judged(std::string name, Status status, Promise promise = Promise::kPromised) {
-    return {.name = std::move(name), .promise = promise, .reason = "", .status = status};
+PropertyVerdict judged(std::string name, Status status, Guaranteed guaranteed = Guaranteed::kYes) {
+    return {.name = std::move(name), .guaranteed = guaranteed, .reason = "", .status = status};
 }
 
 ImpactTotal impact(Impact kind, std::string property = "") {
@@ -51,7 +51,7 @@ TEST(Lead, is_the_broken_promise_that_did_the_worst_harm) {
 }
 
 TEST(Lead, is_a_loss_that_nothing_promised_to_prevent) {
-    const auto loss = judged("loss", Status::kViolated, Promise::kNone);
+    const auto loss = judged("loss", Status::kViolated, Guaranteed::kNo);
     EXPECT_EQ(lead({loss, judged("a", Status::kHeld)}, {impact(Impact::kLost, "loss")}),
               Found(Lead::Kind::kRecords, "loss"));
     EXPECT_EQ(lead({loss, judged("a", Status::kViolated)}, {impact(Impact::kLost, "loss")}),
@@ -59,8 +59,8 @@ TEST(Lead, is_a_loss_that_nothing_promised_to_prevent) {
 }
 
 TEST(Lead, is_what_the_scenario_expects_unless_records_were_lost) {
-    const std::vector<PropertyVerdict> broken{judged("once", Status::kViolated, Promise::kNone),
-                                              judged("order", Status::kViolated, Promise::kNone)};
+    const std::vector<PropertyVerdict> broken{judged("once", Status::kViolated, Guaranteed::kNo),
+                                              judged("order", Status::kViolated, Guaranteed::kNo)};
     const std::vector<Expectation> expected{{"order", Status::kViolated}};
     const ImpactTotal repeated = impact(Impact::kRepeated, "once");
     const ImpactTotal reordered = impact(Impact::kReordered, "order");
@@ -98,17 +98,17 @@ TEST(Lead, is_a_failed_command_before_a_loss_and_a_stopped_command_after_it) {
 
 TEST(UncheckedRecords, are_not_hidden_by_a_loss_that_kafka_allows) {
     Verdict verdict =
-        sum_up({judged("durability.acked-survives", Status::kViolated, Promise::kNone)}, {});
+        sum_up({judged("durability.acked-survives", Status::kViolated, Guaranteed::kNo)}, {});
     verdict.readers.emplace_back()[RecordClass::kUnchecked] = 1;
     EXPECT_NE(why_undecided(verdict), "");
 }
 
 TEST(Strictness, accepts_refusals_and_elections_alone) {
-    EXPECT_FALSE(has_impact_beyond_refusals({}));
-    EXPECT_FALSE(has_impact_beyond_refusals(
+    EXPECT_FALSE(has_impact_beyond_rejections({}));
+    EXPECT_FALSE(has_impact_beyond_rejections(
         {.impacts = {impact(Impact::kRefused), impact(Impact::kUnstable)}}));
-    EXPECT_TRUE(has_impact_beyond_refusals({.impacts = {impact(Impact::kStuck)}}));
-    EXPECT_TRUE(has_impact_beyond_refusals({.impacts = {impact(Impact::kLost)}}));
+    EXPECT_TRUE(has_impact_beyond_rejections({.impacts = {impact(Impact::kStuck)}}));
+    EXPECT_TRUE(has_impact_beyond_rejections({.impacts = {impact(Impact::kLost)}}));
 }
 
 }  // namespace

@@ -15,7 +15,7 @@
 
 #include "model/broker/broker_requests.h"
 #include "model/broker/request_needs.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/node/controller/controller_requests.h"
 #include "model/wire/frame.h"
 #include "tests/conformance/message_json.h"
@@ -126,7 +126,7 @@ void collect_errors(const Json& value, std::set<int>& errors) {
 struct Exchange {
     std::string request;   // The bytes of the body.
     std::string response;  // The bytes of the frame; empty if there was none.
-    Json answer;
+    Json decoded;
     std::set<int> errors;
     bool is_closed = false;  // By the node, afterwards.
 
@@ -205,7 +205,7 @@ public:
     Json state() {
         cluster_->pass(200_ms);  // For effects that follow a response.
         const auto of = [&](const char* api, std::int16_t version, const char* body) {
-            return exchange("admin", api, version, Json::parse(body)).answer;
+            return exchange("admin", api, version, Json::parse(body)).decoded;
         };
         Json quorum =
             of("DescribeQuorum", 0,
@@ -245,17 +245,17 @@ private:
         const auto text_of = [](const std::vector<std::byte>& all) {
             return std::string(reinterpret_cast<const char*>(all.data()), all.size());
         };
-        Exchange result{.request = text_of(*bytes), .response = {}, .answer = {}, .errors = {}};
+        Exchange result{.request = text_of(*bytes), .response = {}, .decoded = {}, .errors = {}};
         cluster_->send(on, request_frame(*layout.api_key, {version, version, 1}, *bytes));
         auto frame = cluster_->receive(on, 5_s);
         if (!frame) return result;
         result.response = text_of(*frame);
         wire::Reader reader{wire::Bytes(std::move(*frame))};
         EXPECT_TRUE(wire::decode_response_header(reader, *layout.api_key, version));
-        const auto answer = decode_json(*find_layout(api + "Response"), reader, version);
-        EXPECT_TRUE(answer) << api << " v" << version;
-        if (answer) result.answer = *answer;
-        collect_errors(result.answer, result.errors);
+        const auto decoded = decode_json(*find_layout(api + "Response"), reader, version);
+        EXPECT_TRUE(decoded) << api << " v" << version;
+        if (decoded) result.decoded = *decoded;
+        collect_errors(result.decoded, result.errors);
         return result;
     }
 
@@ -279,14 +279,14 @@ Findings gains_of(const std::string& user, const Offer& offer, GuardedCluster& c
             if (got.reveals(secret) && !may_see) add(fmt::format("reveals {}", secret));
         }
         if (user == kNoLogin || user == kHandshakeOnly) {
-            const bool is_of_login =
+            const bool concerns_login =
                 offer.key == ApiKey::kApiVersions || offer.api().starts_with("Sasl");
             // After a handshake, Kafka sends ILLEGAL_SASL_STATE before it closes the connection.
             constexpr int kIllegalState = static_cast<int>(wire::ErrorCode::kIllegalSaslState);
             const bool is_error = got.errors.size() == got.errors.count(kIllegalState);
-            const bool is_refused =
+            const bool is_rejected =
                 got.is_closed && (got.response.empty() || (user == kHandshakeOnly && is_error));
-            if (!is_refused && !is_of_login) add("is answered");
+            if (!is_rejected && !concerns_login) add("is answered");
         } else if (user != kMayDescribe && !is_public && !call.line.value("lists", false)) {
             if (!got.is_denied()) add("is not denied");
         }
@@ -378,7 +378,7 @@ TEST(EveryApi, asks_for_the_rights_that_it_declares_and_serves_a_super_user) {
             !first.response.empty() && (first.errors.empty() || cluster.state() != before);
         EXPECT_FALSE(first.is_denied()) << offer.name();
         EXPECT_EQ(is_served, !kFailAnyway.contains(offer.key))
-            << offer.name() << " " << to_line(first.answer);
+            << offer.name() << " " << to_line(first.decoded);
         for (const Call& call : offer.calls) {
             if (&call != &offer.calls.front()) cluster.send(kSuperUser, offer, call);
         }

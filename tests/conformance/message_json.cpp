@@ -75,7 +75,7 @@ public:
 
     void write_struct(Fields fields, const Json& object, const std::string& path,
                       wire::Writer& writer) {
-        refuse_unknown(fields, object, path);
+        reject_unknown(fields, object, path);
         for (const FieldLayout& field : fields) {
             if (field.versions.contains(version_) && !field.tag) {
                 write_field(field, value_in(object, field), path, writer);
@@ -97,7 +97,7 @@ private:
         error_ = fmt::format("{}: expected {}, not {}", path, expected, text);
     }
 
-    void refuse_unknown(Fields fields, const Json& object, const std::string& path) {
+    void reject_unknown(Fields fields, const Json& object, const std::string& path) {
         for (const auto& [name, value] : object.items()) {
             if (std::ranges::find(fields, std::string_view(name), &FieldLayout::name) ==
                     fields.end() &&

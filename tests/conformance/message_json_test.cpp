@@ -52,25 +52,25 @@ TEST(MessageJson, an_answer_has_the_fields_of_its_version_in_their_order) {
     wire::MetadataResponse response;
     response.cluster_id = "c";
     response.brokers.emplace_back().host = "h";
-    const auto told = [&](std::int16_t version) {
+    const auto reported = [&](std::int16_t version) {
         wire::Reader reader{wire::Bytes(wire::encode_whole(response, version))};
         return to_line(*decode_json(layout("MetadataResponse"), reader, version));
     };
-    EXPECT_EQ(told(0), R"({"brokers":[{"nodeId":0,"host":"h","port":0}],"topics":[]})");
-    EXPECT_EQ(told(2), R"({"brokers":[{"nodeId":0,"host":"h","port":0,"rack":null}],)"
-                       R"("clusterId":"c","controllerId":-1,"topics":[]})");
+    EXPECT_EQ(reported(0), R"({"brokers":[{"nodeId":0,"host":"h","port":0}],"topics":[]})");
+    EXPECT_EQ(reported(2), R"({"brokers":[{"nodeId":0,"host":"h","port":0,"rack":null}],)"
+                           R"("clusterId":"c","controllerId":-1,"topics":[]})");
 }
 
 TEST(MessageJson, tagged_fields_are_told_when_they_differ_from_their_default) {
     wire::FetchResponse response;
     auto& partition = response.responses.emplace_back().partitions.emplace_back();
-    const auto told = [&] {
+    const auto reported = [&] {
         wire::Reader reader{wire::Bytes(wire::encode_whole(response, 12))};
         return *decode_json(layout("FetchResponse"), reader, 12);
     };
-    EXPECT_EQ(find_at(told(), "/responses/0/partitions/0/divergingEpoch"), nullptr);
+    EXPECT_EQ(find_at(reported(), "/responses/0/partitions/0/divergingEpoch"), nullptr);
     partition.diverging_epoch.epoch = 3;
-    EXPECT_EQ(to_line(*find_at(told(), "/responses/0/partitions/0/divergingEpoch")),
+    EXPECT_EQ(to_line(*find_at(reported(), "/responses/0/partitions/0/divergingEpoch")),
               R"({"epoch":3,"endOffset":-1})");
 }
 

@@ -25,10 +25,10 @@ auto trouble(const Step& step, std::string reason) {
     return sim::Failure(ScriptError{step.line, std::move(reason)});
 }
 
-bool is_awaited(const Step& step, const Json& told) {
+bool is_awaited(const Step& step, const Json& reported) {
     const Json until = step.keys.value("until", Json::object());
     for (const auto& [pointer, expected] : until.items()) {
-        const Json* found = find_at(told, pointer);
+        const Json* found = find_at(reported, pointer);
         if ((found ? as_text(*found) : "") != as_text(expected)) return false;
     }
     return true;
@@ -44,21 +44,21 @@ Json absence(NoFrame why) {
 
 }  // namespace
 
-Player::Told Player::take(const Step& step) {
+Player::Reported Player::take(const Step& step) {
     try {
-        Told told = execute(step);
+        Reported reported = execute(step);
         // Kafka kept the connection open, so later steps need a new one.
-        if (told && *told == "closed" && step.text("answer", "closed") != "closed") {
+        if (reported && *reported == "closed" && step.text("answer", "closed") != "closed") {
             const auto sent = sent_.find(step.text("answer_to"));
             cluster_.close(sent == sent_.end() ? step.text("on", "c1") : sent->second.connection);
         }
-        return told;
+        return reported;
     } catch (const Json::exception& error) {  // A value of a wrong type.
         return trouble(step, error.what());
     }
 }
 
-Player::Told Player::execute(const Step& step) {
+Player::Reported Player::execute(const Step& step) {
     if (step.has("znode")) return ask_zookeeper(step);
     if (step.has("wait_ms")) cluster_.pass(1_ms * step.number("wait_ms", 0));
     if (step.has("node") && !cluster_.command_node(step.text("node"))) {
@@ -77,10 +77,10 @@ Player::Told Player::execute(const Step& step) {
     if (!step.has("answer_to")) return Json();
     const auto sent = sent_.find(step.text("answer_to"));
     if (sent == sent_.end()) return trouble(step, "answer_to: nothing was sent by that name");
-    return answer(step, sent->second);
+    return respond(step, sent->second);
 }
 
-Player::Told Player::exchange_bytes(const Step& step, const std::string& on) {
+Player::Reported Player::exchange_bytes(const Step& step, const std::string& on) {
     auto bytes = from_hex(step.text("bytes"));
     if (!bytes) return trouble(step, "bytes: expected an even number of hexadecimal digits");
     cluster_.send(on, std::move(*bytes));
@@ -88,28 +88,28 @@ Player::Told Player::exchange_bytes(const Step& step, const std::string& on) {
     return frame ? Json(wire::to_hex(*frame)) : absence(frame.error());
 }
 
-Player::Told Player::ask(const Step& step, const std::string& on) {
+Player::Reported Player::ask(const Step& step, const std::string& on) {
     const std::int64_t limit_ms = cluster_.now_ms() + kAsksAgainForMs;
     for (std::int64_t left = step.number("times", 1);; --left) {
         const auto sent = send(step, step.text("ask"), on);
         if (!sent) return sim::Failure(sent.error());
-        Json told = answer(step, *sent);
+        Json reported = respond(step, *sent);
         if (left > 1) continue;
-        if (is_awaited(step, told) || cluster_.now_ms() >= limit_ms) return told;
-        if (told == "closed") cluster_.close(on);
+        if (is_awaited(step, reported) || cluster_.now_ms() >= limit_ms) return reported;
+        if (reported == "closed") cluster_.close(on);
         cluster_.pass(kAsksAgainAfter);
     }
 }
 
-Player::Told Player::ask_zookeeper(const Step& step) {
+Player::Reported Player::ask_zookeeper(const Step& step) {
     const auto request = znode_request(step.text("znode"), step.keys.value("data", Json()));
     if (!request) return trouble(step, "znode: expected a verb and a path");
     if (!has_zookeeper_) return trouble(step, "znode: the cluster has no ZooKeeper");
     const std::int64_t limit_ms = cluster_.now_ms() + kAsksAgainForMs;
     for (;; cluster_.pass(kAsksAgainAfter)) {
         const auto reply = cluster_.ask_zookeeper(*request);
-        Json told = reply ? znode_answer(*request, *reply) : Json("closed");
-        if (is_awaited(step, told) || cluster_.now_ms() >= limit_ms) return told;
+        Json reported = reply ? znode_response(*request, *reply) : Json("closed");
+        if (is_awaited(step, reported) || cluster_.now_ms() >= limit_ms) return reported;
     }
 }
 
@@ -129,13 +129,13 @@ sim::Result<Player::Request, ScriptError> Player::send(const Step& step, const s
                    correlation_id_};
 }
 
-Json Player::answer(const Step& step, const Request& sent) {
+Json Player::respond(const Step& step, const Request& sent) {
     while (true) {
         auto frame = cluster_.receive(sent.connection, patience(step));
         if (!frame) return absence(frame.error());
         wire::Reader reader{wire::Bytes(std::move(*frame))};
         const auto header =
-            wire::decode_response_header(reader, sent.api->key, sent.answer_version);
+            wire::decode_response_header(reader, sent.api->key, sent.response_version);
         // The late answer to a request of an earlier step.
         if (header && header->correlation_id < sent.correlation_id) continue;
         if (!header || header->correlation_id != sent.correlation_id) {
@@ -145,19 +145,19 @@ Json Player::answer(const Step& step, const Request& sent) {
         const RecordsForm records =
             sent.api->key == wire::ApiKey::kFetch ? RecordsForm::kWhole : RecordsForm::kEmpty;
         const auto message = decode_json(*find_layout(std::string(sent.api->name) + "Response"),
-                                         reader, sent.answer_version, records);
+                                         reader, sent.response_version, records);
         if (!message) return "an answer that is " + to_string(message.error());
         bind(step, *message);
         std::set<std::string> left_out;
         for (const Json& field : step.keys.value("without", Json::array())) {
             left_out.insert(as_text(field));
         }
-        Json told = comparable(*message, bindings_, left_out);
+        Json reported = comparable(*message, bindings_, left_out);
         // With ZooKeeper it is the real controller; in KRaft it is any broker.
-        if (has_zookeeper_ && told.contains("controllerId")) {
-            told["controllerId"] = message->at("controllerId");
+        if (has_zookeeper_ && reported.contains("controllerId")) {
+            reported["controllerId"] = message->at("controllerId");
         }
-        return told;
+        return reported;
     }
 }
 
@@ -176,15 +176,15 @@ sim::Result<std::vector<StepDifference>, ScriptError> play(const Script& script,
     Player player(cluster, script.cluster, bindings);
     std::vector<StepDifference> found;
     for (const Step& step : script.steps) {
-        const auto told = player.take(step);
+        const auto reported = player.take(step);
         const Json expected = step.keys.value("answer", Json());
-        if (!told) {
+        if (!reported) {
             // After a difference a later step may fail for that reason; otherwise the script is
             // wrong.
-            if (found.empty()) return sim::Failure(told.error());
-            found.push_back({step.line, {"", to_line(expected), told.error().message}});
-        } else if (!told->is_null()) {
-            for (Difference& each : differences(expected, *told)) {
+            if (found.empty()) return sim::Failure(reported.error());
+            found.push_back({step.line, {"", to_line(expected), reported.error().message}});
+        } else if (!reported->is_null()) {
+            for (Difference& each : differences(expected, *reported)) {
                 found.push_back({step.line, std::move(each)});
             }
         }
@@ -197,9 +197,9 @@ sim::Result<Script, ScriptError> record(Script script, ScriptCluster& cluster) {
     Player player(cluster, script.cluster, bindings);
     for (Step& step : script.steps) {
         step.keys.erase("answer");
-        auto told = player.take(step);
-        if (!told) return sim::Failure(told.error());
-        if (!told->is_null()) step.keys["answer"] = std::move(*told);
+        auto reported = player.take(step);
+        if (!reported) return sim::Failure(reported.error());
+        if (!reported->is_null()) step.keys["answer"] = std::move(*reported);
     }
     return script;
 }

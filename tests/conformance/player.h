@@ -10,7 +10,7 @@
 
 #include "model/wire/api_key.h"
 #include "sim/result.h"
-#include "tests/conformance/answers.h"
+#include "tests/conformance/responses.h"
 #include "tests/conformance/script.h"
 #include "tests/conformance/test_cluster.h"
 #include "tests/conformance/values.h"
@@ -44,19 +44,19 @@ private:
     struct Request {
         std::string connection;
         const model::wire::Api* api;
-        std::int16_t answer_version;
+        std::int16_t response_version;
         std::int32_t correlation_id;
     };
-    using Told = sim::Result<Json, ScriptError>;
+    using Reported = sim::Result<Json, ScriptError>;
 
-    Told execute(const Step& step);
-    Told exchange_bytes(const Step& step, const std::string& on);
-    Told ask(const Step& step, const std::string& on);
-    Told ask_zookeeper(const Step& step);
+    Reported execute(const Step& step);
+    Reported exchange_bytes(const Step& step, const std::string& on);
+    Reported ask(const Step& step, const std::string& on);
+    Reported ask_zookeeper(const Step& step);
     sim::Result<Request, ScriptError> send(const Step& step, const std::string& name,
                                            const std::string& on);
     /// Waits for the answer, binds the values that the step names, and makes the answer comparable.
-    Json answer(const Step& step, const Request& sent);
+    Json respond(const Step& step, const Request& sent);
     void bind(const Step& step, const Json& message);
 
     ScriptCluster& cluster_;

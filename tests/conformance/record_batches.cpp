@@ -254,25 +254,26 @@ std::string control_name(const wire::RecordBatchView& batch) {
 }
 
 Json describe_batch(const wire::RecordBatchView& batch) {
-    Json told{{"baseOffset", batch.base_offset().value()},
-              {"lastOffset", batch.last_offset().value()},
-              {"leaderEpoch", batch.leader_epoch() ? batch.leader_epoch()->value() : -1}};
+    Json reported{{"baseOffset", batch.base_offset().value()},
+                  {"lastOffset", batch.last_offset().value()},
+                  {"leaderEpoch", batch.leader_epoch() ? batch.leader_epoch()->value() : -1}};
     if (batch.compression() != wire::Compression::kNone) {
-        told["compression"] = to_string(batch.compression());
+        reported["compression"] = to_string(batch.compression());
     }
-    if (batch.timestamp_type() == wire::TimestampType::kLogAppendTime) told["logAppendTime"] = true;
-    describe_producer(batch, told);
-    if (batch.is_transactional()) told["transactional"] = true;
-    Json& records = told["records"] = Json::array();
+    if (batch.timestamp_type() == wire::TimestampType::kLogAppendTime)
+        reported["logAppendTime"] = true;
+    describe_producer(batch, reported);
+    if (batch.is_transactional()) reported["transactional"] = true;
+    Json& records = reported["records"] = Json::array();
     if (batch.is_control()) {
-        told["control"] = control_name(batch);
-        return told;
+        reported["control"] = control_name(batch);
+        return reported;
     }
     const auto read = wire::for_each_record(batch, [&](const wire::RecordView& record) {
         records.push_back(Json::array({text_json(record.key), text_json(record.value)}));
     });
     if (!read) records.push_back("a record that cannot be read");
-    return told;
+    return reported;
 }
 
 }  // namespace

@@ -126,7 +126,7 @@ std::optional<std::string> check_request(const Step& step, const char* verb) {
     return check_version("answer_v");
 }
 
-std::optional<std::string> check_step(const Step& step, Answers answers) {
+std::optional<std::string> check_step(const Step& step, Responses responses) {
     if (auto wrong = check_keys(step.keys)) return wrong;
     for (const char* verb : {"ask", "send"}) {
         if (!step.has(verb)) continue;
@@ -138,7 +138,7 @@ std::optional<std::string> check_step(const Step& step, Answers answers) {
     if (waits > 1 || (step.has("send") && waits > step.has("answer_to"))) {
         return std::string("expected one request and one answer in a step");
     }
-    if (waits > 0 && answers == Answers::kRequired && !step.has("answer")) {
+    if (waits > 0 && responses == Responses::kRequired && !step.has("answer")) {
         return std::string("expected the answer of a real Kafka (a .transcript, not a .jsonl)");
     }
     return std::nullopt;
@@ -191,7 +191,7 @@ std::int64_t Step::number(const char* key, std::int64_t otherwise) const {
     return found == keys.end() ? otherwise : found->get<std::int64_t>();
 }
 
-sim::Result<Script, ScriptError> parse_script(std::string_view text, Answers answers) {
+sim::Result<Script, ScriptError> parse_script(std::string_view text, Responses responses) {
     Script script;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const std::size_t end = std::min(text.find('\n'), text.size());
@@ -209,7 +209,7 @@ sim::Result<Script, ScriptError> parse_script(std::string_view text, Answers ans
         if (!step.keys.is_object()) {
             return sim::Failure(ScriptError{number, "expected a JSON object, or # and a comment"});
         }
-        if (auto wrong = check_step(step, answers))
+        if (auto wrong = check_step(step, responses))
             return sim::Failure(ScriptError{number, *wrong});
         script.steps.push_back(std::move(step));
     }

@@ -50,9 +50,9 @@ struct ScriptError {
 };
 
 /// Whether the steps that wait for an answer must have that of a real Kafka.
-enum class Answers : std::uint8_t { kRequired, kOptional };
+enum class Responses : std::uint8_t { kRequired, kOptional };
 
 sim::Result<Script, ScriptError> parse_script(std::string_view text,
-                                              Answers answers = Answers::kRequired);
+                                              Responses responses = Responses::kRequired);
 
 }  // namespace assize::conformance

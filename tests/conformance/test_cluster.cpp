@@ -85,12 +85,12 @@ sim::Result<std::unique_ptr<TestCluster>, std::string> TestCluster::make(
             made->notes_.push_back(possible.error());
         }
     }
-    while (const auto refused = check(config)) {
-        const auto setting = config.settings.find(refused->key);
-        if (setting == config.settings.end()) return sim::Failure(refused->message);
+    while (const auto rejected = check(config)) {
+        const auto setting = config.settings.find(rejected->key);
+        if (setting == config.settings.end()) return sim::Failure(rejected->message);
         const bool is_wanted =
-            std::ranges::count(wanted.settings, refused->key, &WantedCluster::Setting::key) > 0;
-        if (is_wanted) made->notes_.push_back(refused->message);
+            std::ranges::count(wanted.settings, rejected->key, &WantedCluster::Setting::key) > 0;
+        if (is_wanted) made->notes_.push_back(rejected->message);
         config.settings.erase(setting);
     }
     auto cluster = model::Cluster::make(made->simulation_, config);
@@ -162,7 +162,8 @@ std::optional<model::zookeeper::Reply> TestCluster::ask_zookeeper(
     const model::zookeeper::Request& request) {
     std::optional<model::zookeeper::Reply> reply;
     run([&](sim::Fiber& fiber) {
-        model::zookeeper::Client client(fiber, {.servers = cluster_->zookeeper_addresses()});
+        model::zookeeper::ZooKeeperClient client(fiber,
+                                                 {.servers = cluster_->zookeeper_addresses()});
         if (!client.wait_until_connected(fiber, fiber.after(kConnectsWithin))) return;
         reply = client.call(fiber, request);
         client.close(fiber);

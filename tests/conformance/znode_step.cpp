@@ -37,20 +37,20 @@ std::optional<zookeeper::Request> znode_request(std::string_view command, const 
     return Request::create(path, text, zookeeper::CreateMode::kPersistentSequential);
 }
 
-Json znode_answer(const zookeeper::Request& request, const zookeeper::Reply& reply) {
+Json znode_response(const zookeeper::Request& request, const zookeeper::Reply& reply) {
     using zookeeper::OpCode;
-    Json answer = {{"error", static_cast<std::int32_t>(reply.error)}};
-    if (!reply.ok()) return answer;
-    if (request.op == OpCode::kCreate) answer["path"] = reply.path;
+    Json response = {{"error", static_cast<std::int32_t>(reply.error)}};
+    if (!reply.ok()) return response;
+    if (request.op == OpCode::kCreate) response["path"] = reply.path;
     if (request.op == OpCode::kGetChildren || request.op == OpCode::kGetChildren2) {
-        answer["children"] = reply.children;
+        response["children"] = reply.children;
     }
     if (request.op == OpCode::kGetData) {
-        answer["data"] = comparable_data(reply.data);
-        answer["version"] = reply.stat.version;
-        answer["ephemeral"] = reply.stat.ephemeral_owner != 0;
+        response["data"] = comparable_data(reply.data);
+        response["version"] = reply.stat.version;
+        response["ephemeral"] = reply.stat.ephemeral_owner != 0;
     }
-    return answer;
+    return response;
 }
 
 }  // namespace assize::conformance

@@ -13,6 +13,6 @@ namespace assize::conformance {
 std::optional<model::zookeeper::Request> znode_request(std::string_view command, const Json& data);
 
 /// Returns a reply as a transcript has it, with "*" for values that differ in each run.
-Json znode_answer(const model::zookeeper::Request& request, const model::zookeeper::Reply& reply);
+Json znode_response(const model::zookeeper::Request& request, const model::zookeeper::Reply& reply);
 
 }  // namespace assize::conformance

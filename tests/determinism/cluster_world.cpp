@@ -47,7 +47,7 @@ void consume(sim::Fiber& fiber, const std::vector<sim::Address>& brokers) {
 }
 
 /// Injects each type of fault once: a crash, a power loss, a pause, a partition.
-void do_harm(sim::Simulation& world, Cluster& cluster) {
+void do_damage(sim::Simulation& world, Cluster& cluster) {
     world.run_for(3_s);
     cluster.crash("broker-1");
     world.run_for(2_s);
@@ -80,8 +80,8 @@ ClusterOutcome run_cluster_world(std::uint64_t seed) {
     const auto brokers = (*cluster)->bootstrap();
     world.add_host({.name = "p"}).start("p", [&](sim::Fiber& fiber) { produce(fiber, brokers); });
     world.add_host({.name = "c"}).start("c", [&](sim::Fiber& fiber) { consume(fiber, brokers); });
-    do_harm(world, **cluster);
-    return {.trace_hash = world.trace().hash(), .facts = world.trace().size()};
+    do_damage(world, **cluster);
+    return {.trace_hash = world.trace().hash(), .emitted = world.trace().size()};
 }
 
 }  // namespace assize

@@ -6,7 +6,7 @@ namespace assize {
 
 struct ClusterOutcome {
     std::uint64_t trace_hash;
-    std::uint64_t facts;
+    std::uint64_t emitted;
 };
 
 /// Runs a cluster with clients and one fault of each type. The result depends only on the

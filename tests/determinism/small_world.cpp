@@ -43,15 +43,15 @@ struct Written {
     }
 };
 
-struct Answered {
+struct Responded {
     static constexpr std::string_view kName = "answered";
     static constexpr std::string_view kMeaning = "a client of the small world got its answer";
     std::int64_t frame;
     Duration took;
     template <class Visitor>
     static constexpr void fields(Visitor&& field) {
-        field("frame", &Answered::frame, "to which");
-        field("took_ns", &Answered::took, "on the host's clock");
+        field("frame", &Responded::frame, "to which");
+        field("took_ns", &Responded::took, "on the host's clock");
     }
 };
 
@@ -135,7 +135,7 @@ private:
             std::vector<std::byte> bytes(1 + random.below(3'000));
             if (!connection.send(fiber, std::move(bytes), fiber.after(200_ms))) return;
             if (!connection.receive_exactly(fiber, 8, fiber.after(200_ms))) return;
-            fiber.incarnation().emit(Answered{frame, fiber.now() - asked},
+            fiber.incarnation().emit(Responded{frame, fiber.now() - asked},
                                      {.changed = Changed::kNo});
         }
     }
@@ -157,7 +157,7 @@ private:
                 return install(
                     std::make_unique<Cut>(HostSet{process.host().id()}, HostSet{other},
                                           random_.below(2) == 0 ? Ways::kOne : Ways::kBoth));
-            case 4: return harm_link(HostSet{process.host().id()}, HostSet{other});
+            case 4: return impact_link(HostSet{process.host().id()}, HostSet{other});
             case 5: return process.host().jump_wall_clock(random_.between(-(60_s), 60_s));
             case 6: return break_disk(process.host(), disk_fault::Slow{random_.exponential(30_ms)});
             case 7: return break_disk(process.host(), disk_fault::LosesPages{});
@@ -169,7 +169,7 @@ private:
         rules_.push_back(simulation_.network().install(std::move(rule)));
         later([this] { rules_.clear(); });
     }
-    void harm_link(HostSet from, HostSet to) {
+    void impact_link(HostSet from, HostSet to) {
         switch (random_.below(3)) {
             case 0: return install(std::make_unique<Stall>(from, to));
             case 1: return install(std::make_unique<Corruption>(from, to, Chance::percent(10)));

@@ -7,7 +7,7 @@ namespace assize {
 /// The result of a run: equal for equal runs, on each machine, compiler and build.
 struct WorldOutcome {
     std::uint64_t trace_hash;
-    std::uint64_t facts;
+    std::uint64_t emitted;
     std::uint64_t events;
 
     bool operator==(const WorldOutcome&) const = default;

@@ -24,7 +24,7 @@ void check_round_trip(const auto& decode, const wire::Bytes& bytes) {
     INVARIANT(decode(without_size(encode(*message))) == message, "a message survives encoding");
 }
 
-void decode_answers(const wire::Bytes& bytes) {
+void decode_responses(const wire::Bytes& bytes) {
     check_round_trip(decode_connect_response, bytes);
     check_round_trip(decode_event, bytes);
     for (std::int32_t op = 1; op <= static_cast<std::int32_t>(OpCode::kCreate2); ++op) {
@@ -55,7 +55,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     for (wire::Reader reader(all); !reader.at_end();) {
         const wire::Bytes frame = reader.bytes(wire::Format::kPlain);
         check_round_trip(decode_connect_request, frame);
-        decode_answers(frame);
+        decode_responses(frame);
         if (const auto request = decode_request(frame)) execute(*request, tree);
     }
     const auto restored = DataTree::restore(tree.zxid(), tree.snapshot());

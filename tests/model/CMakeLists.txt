@@ -1,5 +1,5 @@
 assize_test_headers(
-  assize::model nlohmann/json.hpp rapidcheck/gtest.h model/facts.h model/log/partition_log.h
+  assize::model nlohmann/json.hpp rapidcheck/gtest.h model/events.h model/log/partition_log.h
   model/metadata/delta.h model/rpc/client.h model/rpc/server.h model/wire/messages/fetch.h
   model/wire/messages/metadata.h model/wire/messages/produce.h sim/simulation.h)
 

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <string_view>
 
-#include "model/facts/names.h"
+#include "model/events/names.h"
 #include "sim/sentence.h"
 
 // Tests compare sentences and names with the texts that they expect. The program cannot do that.

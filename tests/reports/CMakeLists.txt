@@ -1,4 +1,4 @@
-assize_test_headers(assize::reports model/facts.h tests/reports/sample_events.h
+assize_test_headers(assize::reports model/events.h tests/reports/sample_events.h
                     tests/reports/sample_run.h)
 
 assize_test_library(assize_sample_run legend_of_words.cpp sample_events.cpp sample_group.cpp

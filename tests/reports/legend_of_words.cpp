@@ -4,14 +4,14 @@
 #include <iterator>
 
 #include "model/legend.h"
-#include "scenarios/plan/real_node_facts.h"
+#include "scenarios/plan/real_node_events.h"
 
 namespace assize::reports {
 
 std::vector<sim::LegendEntry> whole_legend() {
     std::vector<sim::LegendEntry> legend = sim::legend();
     std::ranges::copy(model::legend(), std::back_inserter(legend));
-    for (const auto& each : sim::legend_of(std::type_identity<scenarios::real::RealNodeFacts>()))
+    for (const auto& each : sim::legend_of(std::type_identity<scenarios::real::RealNodeEvents>()))
         legend.push_back(each);
     return legend;
 }

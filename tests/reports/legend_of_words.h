@@ -9,7 +9,7 @@
 
 namespace assize::reports {
 
-/// All kinds of facts, for tests that hold words to them.
+/// All kinds of events, for tests that hold words to them.
 std::vector<sim::LegendEntry> whole_legend();
 
 /// The fields that words name: "base" and "end" of "append {base..end}".

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -23,7 +23,7 @@ enum Process { kController, kBroker1, kBroker2, kBroker3, kProducer, kConsumer, 
 constexpr const char* kNames[] = {"controller-101", "broker-1",   "broker-2", "broker-3",
                                   "producer-1",     "consumer-1", "reader-1"};
 
-// States facts at the times at which a real run would.
+// States events at the times at which a real run would.
 class Storyteller {
 public:
     explicit Storyteller(sim::Trace& trace) : trace_(trace), orders_(trace.intern("orders-0")) {
@@ -34,12 +34,12 @@ public:
     }
 
     template <class F>
-    void tell(std::int64_t microseconds, int process, const F& fact,
+    void tell(std::int64_t microseconds, int process, const F& event,
               sim::ListOf<sim::Subject> subjects = {}) {
         const auto at = sim::Instant::origin() + sim::Duration::microseconds(microseconds);
         std::optional<sim::Emitter> emitter;
         if (process != kNobody) emitter = {sim::ProcessId(host(process)), sim::IncarnationId(1)};
-        trace_.emit(at, emitter, fact, {.changed = Changed::kYes, .subjects = subjects});
+        trace_.emit(at, emitter, event, {.changed = Changed::kYes, .subjects = subjects});
     }
 
     sim::Subject records(std::int64_t begin, std::int64_t end) const {
@@ -117,7 +117,7 @@ void tell_of_a_good_send(Storyteller& story, std::int64_t at, std::int64_t offse
                model::RecordDelivered{"orders-0", offset, std::nullopt, value}, {records});
 }
 
-void tell_of_the_promise(Storyteller& story) {
+void tell_of_the_guarantee(Storyteller& story) {
     story.tell(2'140'000, kNobody,
                model::FaultBegan{0, "cut", "broker-1 broker-2 broker-3",
                                  "cut {broker-1} | {broker-2 broker-3}", model::FaultArea::kNetwork,
@@ -189,7 +189,7 @@ void tell_losing_run(sim::Trace& trace, int sends_before) {
     for (int i = 0; i < sends_before; ++i) {
         tell_of_a_good_send(story, 10'000 + 2'000'000LL * i / sends_before, 41 - sends_before + i);
     }
-    tell_of_the_promise(story);
+    tell_of_the_guarantee(story);
     tell_of_the_loss(story);
 }
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 #include "tests/reports/sample_run.h"
 #include "tests/reports/teller.h"
@@ -143,7 +143,7 @@ checkers::GroupSummary account_of_billing(const std::vector<checkers::WitnessSte
 
 checkers::PropertyVerdict repeated_record(const std::vector<checkers::WitnessStep>& witness) {
     return {.name = "delivery.at-most-once",
-            .promise = checkers::Promise::kNone,
+            .guaranteed = checkers::Guaranteed::kNo,
             .reason = "enable.auto.commit=true: what is processed may not be committed yet",
             .status = checkers::Status::kViolated,
             .summary = "group billing processed producer-1/41 of orders-0 twice",

@@ -6,13 +6,13 @@ namespace assize::reports {
 
 namespace {
 
-using checkers::Promise;
+using checkers::Guaranteed;
 using checkers::PropertyVerdict;
 using checkers::Status;
 
 PropertyVerdict held(std::string name, std::map<std::string, std::int64_t> exposure) {
     return {.name = std::move(name),
-            .promise = Promise::kPromised,
+            .guaranteed = Guaranteed::kYes,
             .reason = "Kafka always promises it",
             .status = Status::kHeld,
             .exposure = std::move(exposure)};
@@ -24,7 +24,7 @@ PropertyVerdict lost_record(int sends_before) {
         return sim::EventId(static_cast<std::uint64_t>(of_two + 7 * (sends_before - 2)));
     };
     return {.name = "durability.acked-survives",
-            .promise = Promise::kPromised,
+            .guaranteed = Guaranteed::kYes,
             .reason = "acks=all, min.insync.replicas=1",
             .status = Status::kViolated,
             .summary = "record producer-1/41 of orders-0 was acknowledged and then lost",

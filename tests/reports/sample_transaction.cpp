@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "tests/reports/sample_run.h"
 #include "tests/reports/teller.h"
 
@@ -200,7 +200,7 @@ std::vector<checkers::WitnessStep> tell_torn_run(sim::Trace& trace) {
 
 checkers::PropertyVerdict torn_transaction(const std::vector<checkers::WitnessStep>& witness) {
     return {.name = "atomicity.transaction",
-            .promise = checkers::Promise::kNone,
+            .guaranteed = checkers::Guaranteed::kNo,
             .reason =
                 "transaction.version=1: a late EndTxn may end the next transaction "
                 "(KAFKA-17754)",

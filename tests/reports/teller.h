@@ -5,13 +5,13 @@
 #include <span>
 #include <string_view>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
 
-/// States facts of a run that is made up, in the order in which a real one would. Times are in
+/// States events of a run that is made up, in the order in which a real one would. Times are in
 /// milliseconds. Each process runs on a host of the same number.
 class Teller {
 public:
@@ -26,7 +26,7 @@ public:
 
     /// No process states it if there is none of that number.
     template <class F>
-    sim::EventId tell(std::int64_t milliseconds, int process, const F& fact,
+    sim::EventId tell(std::int64_t milliseconds, int process, const F& event,
                       sim::ListOf<sim::Subject> subjects = {},
                       std::optional<std::uint64_t> message = std::nullopt) {
         const auto at = sim::Instant::origin() + sim::Duration::milliseconds(milliseconds);
@@ -36,7 +36,7 @@ public:
         }
         sim::About about{.changed = sim::Changed::kYes, .subjects = subjects};
         if (message) about.message = sim::MessageId(*message);
-        return trace_.emit(at, emitter, fact, about);
+        return trace_.emit(at, emitter, event, about);
     }
 
     /// A request or its answer, which arrives after so many milliseconds.

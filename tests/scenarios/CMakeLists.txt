@@ -1,5 +1,5 @@
 assize_test_headers(
-  assize_tools nlohmann/json.hpp rapidcheck/gtest.h model/facts.h reports/trace/event_log.h
+  assize_tools nlohmann/json.hpp rapidcheck/gtest.h model/events.h reports/trace/event_log.h
   scenarios/search/batch/attempt.h scenarios/plan/format/read_scenario.h
   scenarios/plan/generate/plan_of.h scenarios/run/run.h)
 

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 GENERATOR = Path(__file__).resolve().parents[2] / "cmake" / "events.py"
-HEADER = "namespace\tassize::sim\nheader\ta/facts.h\tClockFacts\tsim/time.h\n"
+HEADER = "namespace\tassize::sim\nheader\ta/events.h\tClockEvents\tsim/time.h\n"
 EVENT = HEADER + "event\tClockJumped\ta clock was set\n"
 
 
@@ -17,7 +17,7 @@ class EventsTable(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.table = self.folder / "events.tsv"
-        self.header = self.folder / "a" / "facts.h"
+        self.header = self.folder / "a" / "events.h"
 
     def generate(self, text: str) -> subprocess.CompletedProcess:
         self.table.write_text(text, encoding="utf-8")
@@ -34,7 +34,7 @@ class EventsTable(unittest.TestCase):
                      "Duration by = {};\n    /// Not in the trace.\n    bool is_late = false;",
                      r'field("by_ns", &ClockJumped::by, "the \"step\"");',
                      "/// Copied.\nstruct ClockStopped {", "fields(Visitor&&) {",
-                     "using ClockFacts = std::tuple<ClockJumped, ClockStopped>;"]:
+                     "using ClockEvents = std::tuple<ClockJumped, ClockStopped>;"]:
             self.assertIn(part, text)
         self.assertNotIn("Not copied", text)
 
@@ -48,7 +48,7 @@ class EventsTable(unittest.TestCase):
 
     def test_an_error_names_the_line_and_what_was_expected(self):
         for text, error in [
-            ("header\ta.h\tFacts\n", '1: expected "namespace NAME"'),
+            ("header\ta.h\tEvents\n", '1: expected "namespace NAME"'),
             ("namespace\ta\nevent\tA\tb\n", '2: expected "header PATH TUPLE'),
             (HEADER + "\thost\tHostId\tthe host\n", '3: expected "event STRUCT MEANING",'),
             (HEADER + "event\tclock_jumped\ta\n", "3: expected a new name in PascalCase"),

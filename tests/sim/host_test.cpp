@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/simulation.h"
 
 namespace assize::sim {
 namespace {
 
-/// The names of the emitted facts, in order.
+/// The names of the emitted events, in order.
 class Names final : public TraceSubscriber {
 public:
     void on_event(const Event& event) override { names.emplace_back(event.kind.name); }
@@ -65,8 +65,8 @@ TEST(Host, a_slow_monotonic_clock_sleeps_longer) {
 
 TEST(Host, each_host_event_is_recorded_once) {
     Simulation simulation(SimulationOptions{.seed = 1});
-    Names facts;
-    simulation.trace().subscribe(facts);
+    Names events;
+    simulation.trace().subscribe(events);
     Host& host = simulation.add_host({.name = "h"});
     Process& process = host.start("p", sleeper());
     process.pause();
@@ -82,12 +82,12 @@ TEST(Host, each_host_event_is_recorded_once) {
     process.crash();
     process.start();
     host.wipe();
-    simulation.trace().unsubscribe(facts);
-    EXPECT_EQ(facts.names, (std::vector<std::string>{
-                               "process_started", "process_paused", "process_resumed",
-                               "wall_clock_jumped", "wall_drift_changed", "host_lost_power",
-                               "process_died", "host_booted", "process_started", "process_died",
-                               "process_started", "host_wiped", "process_died"}));
+    simulation.trace().unsubscribe(events);
+    EXPECT_EQ(events.names, (std::vector<std::string>{
+                                "process_started", "process_paused", "process_resumed",
+                                "wall_clock_jumped", "wall_drift_changed", "host_lost_power",
+                                "process_died", "host_booted", "process_started", "process_died",
+                                "process_started", "host_wiped", "process_died"}));
 }
 
 TEST(HostDeathTest, a_process_cannot_start_without_power) {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/simulation.h"
 #include "sim/sync/mutex.h"
 #include "sim/sync/task_group.h"

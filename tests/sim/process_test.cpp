@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/simulation.h"
 #include "tests/sim/sync/sync_world.h"
 
@@ -115,9 +115,9 @@ TEST_F(ProcessTest, what_an_old_incarnation_states_in_its_destructors_is_not_rec
     simulation_.run_for(1_ms);
     process.crash();
     process.start();
-    const std::uint64_t facts = simulation_.trace().size();
+    const std::uint64_t events = simulation_.trace().size();
     simulation_.run_for(1_ms);
-    EXPECT_EQ(simulation_.trace().size(), facts);
+    EXPECT_EQ(simulation_.trace().size(), events);
     process.crash();
     simulation_.run_for(1_ms);
 }

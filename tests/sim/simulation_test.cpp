@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/sync/condition.h"
 
@@ -80,8 +80,8 @@ TEST(Simulation, simulations_follow_one_another_in_a_thread) {
 
 TEST(Simulation, destructors_that_run_at_its_end_are_not_recorded) {
     struct Counts final : TraceSubscriber {
-        void on_event(const Event&) override { facts += 1; }
-        int facts = 0;
+        void on_event(const Event&) override { events += 1; }
+        int events = 0;
     };
     struct StatesAtEnd {
         Incarnation incarnation;
@@ -97,7 +97,7 @@ TEST(Simulation, destructors_that_run_at_its_end_are_not_recorded) {
         simulation.run_for(1_ms);
         simulation.trace().subscribe(counts);
     }
-    EXPECT_EQ(counts.facts, 0);
+    EXPECT_EQ(counts.events, 0);
 }
 
 std::vector<std::string> order_of_running(kernel::ReadyOrder order, std::uint64_t seed) {

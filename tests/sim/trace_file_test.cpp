@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::sim {
 namespace {
@@ -101,11 +101,11 @@ TEST_F(TraceFileTest, each_frame_can_be_found_by_its_index_and_read_alone) {
 TEST_F(TraceFileTest, a_lent_file_has_all_facts_so_far_and_ends_as_any_other) {
     auto lent = TraceFile::create(path_, trace_);
     auto other = TraceFile::create(folder_ / "other", trace_);
-    for (std::size_t facts = 1; facts <= 3; ++facts) {
+    for (std::size_t events = 1; events <= 3; ++events) {
         trace_.emit(Instant::origin(), std::nullopt, ProcessPaused{}, {.changed = Changed::kYes});
         std::size_t lines = 0;
         (*lent)->lend([&](const fs::path& part) { lines = read_lines(part).size(); });
-        EXPECT_EQ(lines, facts);
+        EXPECT_EQ(lines, events);
     }
     ASSERT_TRUE((*lent)->finish() && (*other)->finish());
     EXPECT_EQ(read_lines(path_), read_lines(folder_ / "other"));

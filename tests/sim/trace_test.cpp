@@ -41,10 +41,10 @@ struct Washed {
 
 const Painted kPainted{3, Colour::kGreen, HostId(1), "bare"};
 
-std::uint64_t hash_of(const auto& fact, Instant at, const About& about,
+std::uint64_t hash_of(const auto& event, Instant at, const About& about,
                       std::optional<Emitter> emitter = std::nullopt) {
     Trace trace;
-    trace.emit(at, emitter, fact, about);
+    trace.emit(at, emitter, event, about);
     return trace.hash();
 }
 

@@ -24,9 +24,9 @@ TEST(Worlds, different_seeds_give_different_traces) {
 }
 
 TEST(Worlds, small_worlds_are_not_quiet) {
-    std::uint64_t facts = 0;
-    for (std::uint64_t seed = 1; seed <= 20; ++seed) facts += run_small_world(seed).facts;
-    EXPECT_GT(facts, 20u * 200u);
+    std::uint64_t events = 0;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) events += run_small_world(seed).events;
+    EXPECT_GT(events, 20u * 200u);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 """Finds checkers that wait for a word which no event can contain.
 
-The checkers do not include the model, so the compiler cannot see that `fact.reason == "expired"` is
-never true after the model has renamed that reason.
+The checkers do not include the model, so the compiler cannot see that `event.reason == "expired"`
+is never true after the model has renamed that reason.
 """
 
 import re

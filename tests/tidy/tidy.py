@@ -25,7 +25,7 @@ STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/non_copyable.h
                      "sim/result.h", "sim/sentence.h", "sim/spelling.h", "sim/stable_sort.h",
                      "sim/unicode.h"]
 # The types of the events in a trace.
-EVENT_TYPES = ["model/facts.h", "sim/facts.h", "sim/disk/facts.h", "sim/network/facts.h"]
+EVENT_TYPES = ["model/events.h", "sim/events.h", "sim/disk/events.h", "sim/network/events.h"]
 # The allowed includes between folders, or from a folder to single headers.
 MAY_INCLUDE = {
     "sim": ["sim/"],
@@ -40,11 +40,11 @@ MAY_INCLUDE = {
 }
 
 # Within model/: the subfolders that each subfolder may include, besides its own, types.h,
-# planted_bug*.h, delay.h and facts/. Files in model/ itself (cluster.h) may include all of them.
+# planted_bug*.h, delay.h and events/. Files in model/ itself (cluster.h) may include all of them.
 MODEL_ROOMS = {
     "wire": [],
     "config": ["wire"],
-    "facts": [],
+    "events": [],
     "security": ["wire", "config"],
     "rpc": ["wire", "config", "security"],
     "metadata": ["wire", "config", "security", "rpc"],
@@ -232,8 +232,8 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
     if room not in MODEL_ROOMS:
         yield Finding(path, 1, f"unknown room model/{room}; say in MODEL_ROOMS what it may include")
         return
-    allowed = [room, "types.h", "planted_bug.h", "planted_bug_list.h", "delay.h", "facts",
-               "facts.h", *MODEL_ROOMS[room]]
+    allowed = [room, "types.h", "planted_bug.h", "planted_bug_list.h", "delay.h", "events",
+               "events.h", *MODEL_ROOMS[room]]
     if path.startswith("model/controller/zookeeper/"):
         allowed += ["rpc", "zookeeper", "znodes"]  # This controller sends requests itself.
     if path.startswith("model/broker/zookeeper/"):

@@ -53,19 +53,19 @@ class Planted(unittest.TestCase):
 
     def test_a_checker_may_wait_only_for_words_that_events_can_contain(self):
         emitters = {
-            "model/facts/events.tsv": "namespace\tassize\nheader\tmodel/facts/a.h\tFacts\n"
+            "model/events/events.tsv": "namespace\tassize\nheader\tmodel/events/a.h\tEvents\n"
                                       "event\tLeft\ta\n\treason\tstd::string_view\tsuch as gone\n",
             "model/wire/errors.tsv": "7\tTIMED_OUT\n",
             "model/a.cpp": 'emit(Left{"fenced"});  // Not "gone".\n'
                            "enum class Why { kShutDown };\nENUM_NAMES(Why);\n"
                            "enum class Other { kGone };\n"}
-        for line, word in (('fact.reason == "gone"', "gone"),
-                           ('fact->reason != "fence"', "fence"),
-                           ('fact.reason.starts_with("gon")', "gon"),
-                           ('std::string_view kWhy = "gone"; fact.reason == kWhy', "gone"),
+        for line, word in (('event.reason == "gone"', "gone"),
+                           ('event->reason != "fence"', "fence"),
+                           ('event.reason.starts_with("gon")', "gon"),
+                           ('std::string_view kWhy = "gone"; event.reason == kWhy', "gone"),
                            ('kErrors = "TIMED_OUT NOT_THERE"', "NOT_THERE"),
-                           ('fact.reason == "fenced" || fact.reason == "shut_down"', None),
-                           ('fact.reason.starts_with("fence") && title == "gone"', None)):
+                           ('event.reason == "fenced" || event.reason == "shut_down"', None),
+                           ('event.reason.starts_with("fence") && title == "gone"', None)):
             found = findings({**emitters, "checkers/core/a.cpp": f"{line};\n"})
             self.assertEqual([each.partition(";")[0] for each in found],
                              [f"checkers/core/a.cpp:1: no event contains the word {word}"]
@@ -228,11 +228,11 @@ class Planted(unittest.TestCase):
             ("model/a.cpp", "sim/random.h"),
             ("model/cluster.cpp", "model/broker/broker.h"),
             ("model/log/a.cpp", "model/types.h"),
-            ("model/log/a.cpp", "model/facts/log.h"),
+            ("model/log/a.cpp", "model/events/log.h"),
             ("model/client/producer/a.cpp", "model/wire/bytes.h"),
             ("checkers/core/a.cpp", "sim/trace.h"),
-            ("checkers/core/a.cpp", "model/facts.h"),
-            ("reports/trace/a.cpp", "sim/facts.h"),
+            ("checkers/core/a.cpp", "model/events.h"),
+            ("reports/trace/a.cpp", "sim/events.h"),
             ("scenarios/plan/a.cpp", "reports/page.h"),
             ("tests/a.cpp", "scenarios/plan/plan.h"),
             ("sim/a.cpp", "vector"),

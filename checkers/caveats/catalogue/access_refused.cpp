@@ -8,25 +8,25 @@ namespace {
 /// The longest backoff between two connection attempts of a node.
 constexpr sim::Duration kLongestBackoff = sim::Duration::seconds(10);
 
-void observe_access_refused(Observation& seen) {
+void observe_access_rejected(Observation& seen) {
     const Healing& healing = seen.run().healing();
     if (!healing.ended) return;
-    const AccessRefusals& refusals = seen.run().access_refusals();
+    const AccessRejections& rejections = seen.run().access_rejections();
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
         if (const auto why =
-                refusals.why_refused(consumer.name, seen.processes(), healing.ended_at))
+                rejections.why_rejected(consumer.name, seen.processes(), healing.ended_at))
             add_stuck_client(seen, consumer.name, seen.after_healing(*why));
     }
     const sim::Instant since = std::max(healing.began_at, healing.ended_at - kLongestBackoff);
     for (const NodeSetup& node : seen.setup().nodes) {
-        if (const auto why = refusals.why_refused(node.name, seen.processes(), since))
+        if (const auto why = rejections.why_rejected(node.name, seen.processes(), since))
             add_stuck_node(seen, node.name, seen.after_healing(*why));
     }
 }
 
 }  // namespace
 
-const Caveat kAccessRefused{
+const Caveat kAccessRejected{
     .info = {.id = "access-refused",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kDocumented,
@@ -38,6 +38,6 @@ const Caveat kAccessRefused{
              .workaround = "apply the fix that the report names for the rejection",
              .scenario = "access_refused"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_access_refused};
+    .observe = observe_access_rejected};
 
 }  // namespace assize::checkers

@@ -36,6 +36,6 @@ const Caveat kAcksZeroReconnects{
              .scenario = "acks_zero_reconnects"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_acks_zero_reconnects,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -34,6 +34,6 @@ const Caveat kAddressUnreachable{
              .scenario = "wrong_advertised_listener"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery, Anomaly::kLateSend},
     .observe = observe_address_unreachable,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -17,9 +17,9 @@ void observe_all_replicas_lose_data(Observation& seen) {
         const PartitionShadow& logs = *seen.losses().logs_of(partition);
         sim::EventId first_fault = seen.run().last_event();
         for (const auto& [broker, log] : logs.replicas) {
-            const sim::EventId struck(
-                seen.run().white_box().damage().struck_at(logs, broker.value()));
-            if (struck != state::kNoEvent) first_fault = std::min(first_fault, struck);
+            const sim::EventId affected(
+                seen.run().white_box().damage().fired_at(logs, broker.value()));
+            if (affected != state::kNoEvent) first_fault = std::min(first_fault, affected);
         }
         add_loss_without_leader(
             seen, partition, *from, Loss::Cause::kAllLost,
@@ -47,6 +47,6 @@ const Caveat kAllReplicasLoseData{
          .scenario = "power_loss_all"},
     .explains = kOfLosses,
     .observe = observe_all_replicas_lose_data,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

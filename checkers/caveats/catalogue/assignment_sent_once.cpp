@@ -60,6 +60,6 @@ const Caveat kAssignmentSentOnce{
     .explains = kStuckGroup,
     .observe = observe_assignment_sent_once,
     .release = CaveatRelease::kWithKraft,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

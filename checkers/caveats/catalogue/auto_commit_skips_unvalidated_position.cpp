@@ -93,6 +93,6 @@ const Caveat kAutoCommitSkipsUnvalidatedPosition{
              .client_does = "does not commit a position that is still waiting for validation"},
     .explains = {Anomaly::kRepeatedProcessing},
     .observe = observe_auto_commit_skips_unvalidated_position,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -13,7 +13,7 @@ namespace {
 
 /// Returns true if `request` is part of a transaction that its producer has given up for a later
 /// one.
-bool is_of_former_transaction(const state::CommitRequest& request, const state::Ledger& ledger) {
+bool is_from_former_transaction(const state::CommitRequest& request, const state::Ledger& ledger) {
     if (request.transaction == state::kNoNumber) return false;
     const state::Transactions& transactions = ledger.transactions();
     const state::Transaction& own = transactions.all()[request.transaction];
@@ -29,7 +29,7 @@ bool is_of_former_transaction(const state::CommitRequest& request, const state::
 bool is_retried_before_rebalance(const Observation& seen, const state::CommitRequest& request,
                                  const std::string& partition) {
     const auto since = seen.run().healing().final_check_began;
-    if (!since || request.began < *since || !request.refused()) return false;
+    if (!since || request.began < *since || !request.rejected()) return false;
     return std::ranges::any_of(seen.ledger().read_spans().all(), [&](const state::ReadSpan& span) {
         return span.reader == request.reader && span.over == state::kNoEvent &&
                seen.ledger().partition_name(span.partition) == partition;
@@ -67,7 +67,7 @@ void observe_commit_retried_for_deleted_topic(Observation& seen) {
                                   !outlasts_end_of_transaction(each) &&
                                   !is_retried_before_rebalance(seen, each, partition)) ||
                                  (!deaths.empty() && deaths.back().event > each.began);
-            if (is_over || is_of_former_transaction(each, ledger)) continue;
+            if (is_over || is_from_former_transaction(each, ledger)) continue;
             found.insert(each.reader);
             add_stuck_group(seen, ledger.group_name(group),
                             {*deleted, fmt::format("{} retries the commit of an offset of {} until "

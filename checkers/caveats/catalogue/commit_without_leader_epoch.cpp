@@ -31,12 +31,12 @@ void add_partial_restores(Observation& seen) {
                                   "that did not know about the newly added partitions",
                                   worker, results)});
         }
-        if (const auto answer = seen.trackers().stale_end_offsets.find(
+        if (const auto response = seen.trackers().stale_end_offsets.find(
                 host, results, state::kNoEvent, wrong.restored)) {
             seen.add({Anomaly::kWrongResult}, scope,
-                     {*answer, fmt::format("the worker {} restored its state from {} only up to "
-                                           "the end offset that a former leader reported",
-                                           worker, results)});
+                     {*response, fmt::format("the worker {} restored its state from {} only up to "
+                                             "the end offset that a former leader reported",
+                                             worker, results)});
         }
     }
 }
@@ -48,11 +48,11 @@ void observe_commit_without_leader_epoch(Observation& seen) {
             const std::string& name =
                 seen.ledger().read_spans().reader_name(reset.read_span->reader);
             if (commits_leader_epoch(seen, name)) continue;
-            const auto answer = stale_answer_before(seen, reset);
-            if (answer)
+            const auto response = stale_response_before(seen, reset);
+            if (response)
                 seen.add(*each,
-                         {*answer, name + " fetched from a former leader, and the consumer's "
-                                          "offset was out of range on that broker"});
+                         {*response, name + " fetched from a former leader, and the consumer's "
+                                            "offset was out of range on that broker"});
         }
     }
 }

@@ -11,27 +11,27 @@ namespace {
 /// A broker has rejected the retry of a batch as out of order. One possible reason is that
 /// compaction removed the original batch before this broker copied the log. Returns the event of
 /// that compaction, or std::nullopt if this reason does not apply.
-std::optional<sim::EventId> cleaning_before_copy(const state::Logs& logs,
-                                                 const state::OutOfOrder& refusal) {
-    const auto refused =
-        std::ranges::find(logs.written(), refusal.batch, &state::WrittenBatch::sent);
-    if (refused == logs.written().end()) return std::nullopt;
-    const state::Logs::Partition& log = logs.partitions()[refused->partition];
+std::optional<sim::EventId> cleaning_before_copy(const state::WrittenBatches& logs,
+                                                 const state::OutOfOrder& rejection) {
+    const auto rejected =
+        std::ranges::find(logs.written(), rejection.batch, &state::WrittenBatch::sent);
+    if (rejected == logs.written().end()) return std::nullopt;
+    const state::WrittenBatches::Partition& log = logs.partitions()[rejected->partition];
     // The rejecting broker has a copied log if another broker wrote the batch. It also has a copied
     // log if its replica was created again later, after a reassignment or a disk replacement.
-    const bool is_copy = refused->broker != refusal.broker ||
-                         refused->written < log.replicas.at(refused->broker).created;
-    const auto cleaning = log.cleanings.upper_bound(refused->base);
-    if (!is_copy || cleaning == log.cleanings.end() || refusal.event < cleaning->second)
+    const bool is_copy = rejected->broker != rejection.broker ||
+                         rejected->written < log.replicas.at(rejected->broker).created;
+    const auto cleaning = log.cleanings.upper_bound(rejected->base);
+    if (!is_copy || cleaning == log.cleanings.end() || rejection.event < cleaning->second)
         return std::nullopt;
     return cleaning->second;
 }
 
 void observe_compacted_log_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
-            const auto cleaning = cleaning_before_copy(seen.ledger().logs(), refusal);
-            if (!cleaning || unanswered_like(seen.ledger(), each.first, refusal.event).size() < 2)
+        for (const state::OutOfOrder& rejection : rejections_of(seen.ledger(), each)) {
+            const auto cleaning = cleaning_before_copy(seen.ledger().logs(), rejection);
+            if (!cleaning || unanswered_like(seen.ledger(), each.first, rejection.event).size() < 2)
                 continue;
             add_epoch_bump(seen, each,
                            {*cleaning,

@@ -11,7 +11,7 @@ constexpr std::string_view kLastingErrors =
     "GROUP_MAX_SIZE_REACHED INCONSISTENT_GROUP_PROTOCOL INVALID_REGULAR_EXPRESSION "
     "OFFSET_OUT_OF_RANGE UNSUPPORTED_ASSIGNOR";
 
-void observe_consumer_refused(Observation& seen) {
+void observe_consumer_rejected(Observation& seen) {
     for (const auto& [name, error] : seen.trackers().client_failures.failed_polls) {
         if (!names_in(kLastingErrors).contains(error)) continue;
         add_stuck_client(seen, name,
@@ -21,7 +21,7 @@ void observe_consumer_refused(Observation& seen) {
 
 }  // namespace
 
-const Caveat kConsumerRefused{
+const Caveat kConsumerRejected{
     .info =
         {.id = "consumer-refused",
          .kind = CaveatKind::kLimit,
@@ -33,7 +33,7 @@ const Caveat kConsumerRefused{
          .workaround = "change the setting that the report names for the error",
          .scenario = "consumer_refused"},
     .explains = kStuckGroup,
-    .observe = observe_consumer_refused,
-    .needs_facts_of_nodes = false};
+    .observe = observe_consumer_rejected,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -48,6 +48,6 @@ const Caveat kCooperativeRevocationSkipsCommit{
              .client_does = "revokes a partition without a commit"},
     .explains = {Anomaly::kRepeatedProcessing},
     .observe = observe_cooperative_revocation_skips_commit,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

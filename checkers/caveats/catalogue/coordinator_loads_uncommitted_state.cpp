@@ -24,7 +24,7 @@ void add_forgotten_decision_from_outside(Observation& seen, const state::Transac
         elected, leaders.end(), [&](const auto& each) { return each.leader != elected->leader; });
     if (replaced == leaders.end() || elected == leaders.begin() ||
         std::prev(elected)->leader == elected->leader ||
-        (transaction.is_told(transaction.asked) && transaction.ended < replaced->event))
+        (transaction.is_reported(transaction.asked) && transaction.ended < replaced->event))
         return;
     for (const auto& [event, sender] : outside.marker_senders) {
         if (event < transaction.end_began || event > replaced->event ||
@@ -90,6 +90,6 @@ const Caveat kCoordinatorLoadsUncommittedState{
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
     .observe = observe_coordinator_loads_uncommitted_state,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -105,9 +105,9 @@ void add_corrupt_followers(Observation& seen) {
 /// Adds the consequences of a transaction marker that the leader could not read. The leader treats
 /// the transaction as still open, or lets the producer's next marker end it.
 void add_unread_marker(Observation& seen, const state::WrittenBatch& marker, const Cause& cause) {
-    const state::Logs& logs = seen.ledger().logs();
+    const state::WrittenBatches& logs = seen.ledger().logs();
     const std::string& partition = seen.ledger().partition_name(marker.partition);
-    for (const state::Logs::OpenedTransaction& each :
+    for (const state::WrittenBatches::OpenedTransaction& each :
          logs.partitions()[marker.partition].transactions) {
         // The same marker can be written twice: log recovery truncates the damaged marker, and the
         // coordinator writes it again. So `marker` may be an earlier write of the marker `last`.

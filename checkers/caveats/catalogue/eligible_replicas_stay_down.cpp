@@ -49,6 +49,6 @@ const Caveat kEligibleReplicasStayDown{
              .scenario = "eligible_replicas_stay_down"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_eligible_replicas_stay_down,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

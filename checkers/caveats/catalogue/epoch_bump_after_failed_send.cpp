@@ -40,7 +40,7 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
             // We cannot see the send timeouts of a real producer, so we infer them. A producer
             // bumps its epoch only after a send timed out or a leader rejected a sequence number.
             // If there was no rejection, a send must have timed out.
-            if (each.first.sent == state::kNoNumber || !refusals_of(seen.ledger(), each).empty())
+            if (each.first.sent == state::kNoNumber || !rejections_of(seen.ledger(), each).empty())
                 continue;
             add_epoch_bump(seen, each,
                            {sends.batches()[each.first.sent].retried,
@@ -85,6 +85,6 @@ const Caveat kEpochBumpAfterFailedSend{
                             "already have been written"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_epoch_bump_after_failed_send,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -79,6 +79,6 @@ const Caveat kExpiredBatchLeavesGap{
              .scenario = "expired_batch_leaves_gap"},
     .explains = {Anomaly::kLateSend},
     .observe = observe_expired_batch_leaves_gap,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

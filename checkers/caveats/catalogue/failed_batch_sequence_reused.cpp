@@ -47,7 +47,7 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
     const state::Sends& sends = seen.ledger().sends();
     for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
         const state::Send& send = sends.at(each.send);
-        if (send.transaction == state::kNoNumber || each.is_of_other_producer) continue;
+        if (send.transaction == state::kNoNumber || each.is_from_other_producer) continue;
         if (!each.original.known() && !follows_written_failure(seen.ledger(), each.send)) continue;
         for (state::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
             const state::Send& failed = sends.at(ref);
@@ -86,6 +86,6 @@ const Caveat kFailedBatchSequenceReused{
     .explains =
         kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
     .observe = observe_failed_batch_sequence_reused,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

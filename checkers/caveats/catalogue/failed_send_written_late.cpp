@@ -33,6 +33,6 @@ const Caveat kFailedSendWrittenLate{
              .scenario = "failed_send_written_late"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_failed_send_written_late,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

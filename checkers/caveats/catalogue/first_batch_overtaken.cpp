@@ -9,11 +9,11 @@ void observe_first_batch_overtaken(Observation& seen) {
     const std::string text =
         "the log had no batch from the producer, and accepted a later batch before an earlier one";
     add_overtaking(seen, NoState::kFirstBatch, text);
-    add_refusals_from_outside(seen, text, [&](const state::OutOfOrder& refusal) {
+    add_rejections_from_outside(seen, text, [&](const state::OutOfOrder& rejection) {
         const OutsideView::Attempt& first = seen.trackers().outside.attempts.at(
-            seen.ledger().sends().batches()[refusal.batch].first_sent);
+            seen.ledger().sends().batches()[rejection.batch].first_sent);
         return first.epoch == 0 && first.sequence == 0 &&
-               batches_after(seen, refusal, refusal.event).is_overtaken;
+               batches_after(seen, rejection, rejection.event).is_overtaken;
     });
 }
 
@@ -37,6 +37,6 @@ const Caveat kFirstBatchOvertaken{
                             "resends both batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
     .observe = observe_first_batch_overtaken,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -32,6 +32,6 @@ const Caveat kHeartbeatIntervalAboveSessionTimeout{
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_heartbeat_interval_above_session_timeout,
     .release = CaveatRelease::kWithKraft,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -1,6 +1,6 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 
 namespace assize::checkers {
 
@@ -35,6 +35,6 @@ const Caveat kInternalTopicNeedsMoreBrokers{
              .scenario = "internal_topic_needs_more_brokers"},
     .explains = kStuckGroup,
     .observe = observe_internal_topic_needs_more_brokers,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

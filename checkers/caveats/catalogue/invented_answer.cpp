@@ -17,7 +17,7 @@ namespace assize::checkers {
 
 namespace {
 
-using InventedError = InventedErrors::Answer;
+using InventedError = InventedErrors::Response;
 
 /// The Produce errors after which a producer resends its batches with other sequence numbers.
 constexpr std::string_view kRenumberingErrors =
@@ -29,23 +29,25 @@ constexpr Anomalies kOfFalseResets =
     kProcessing |
     Anomalies{Anomaly::kPollSkip, Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression};
 
-Cause cause_in(const InventedError& answer, std::string_view truth) {
-    return {answer.invented,
-            fmt::format("a fault made {} answer the {} request of {} with {}, {}", answer.broker,
-                        answer.api, answer.client, answer.error, truth),
-            {{answer.invented, "the invented answer"}}};
+Cause cause_in(const InventedError& response, std::string_view truth) {
+    return {response.invented,
+            fmt::format("a fault made {} answer the {} request of {} with {}, {}", response.broker,
+                        response.api, response.client, response.error, truth),
+            {{response.invented, "the invented answer"}}};
 }
 
 /// Calls `visit` for each batch of the partition that was waiting for a response when the error was
 /// injected.
 template <class Visit>
-void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& answer, Visit visit) {
-    const std::uint32_t producer = ledger.sends().find_producer(answer.client);
+void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& response,
+                            Visit visit) {
+    const std::uint32_t producer = ledger.sends().find_producer(response.client);
     for (const state::SentBatch& batch : ledger.sends().batches()) {
-        if (batch.first_sent > answer.invented) return;
+        if (batch.first_sent > response.invented) return;
         if (batch.producer != producer) continue;
-        const bool has_ended = batch.ended != state::kNoEvent && batch.ended < answer.received;
-        if (!has_ended && ledger.partition_name(batch.partition) == answer.partition) visit(batch);
+        const bool has_ended = batch.ended != state::kNoEvent && batch.ended < response.received;
+        if (!has_ended && ledger.partition_name(batch.partition) == response.partition)
+            visit(batch);
     }
 }
 
@@ -60,14 +62,14 @@ void add_uses_of_send(Observation& seen, state::SendRef send, const Cause& cause
 /// Handles an injected error for a batch that was in fact written. After a retriable error, the
 /// producer resends the same batch, so only the reported result can be wrong. After any other
 /// error, the producer may split the batch or use new sequence numbers.
-void add_denied_write(Observation& seen, const InventedError& answer) {
-    if (names_in(kErrorsAfterAppend).contains(answer.error)) return;
-    if (answer.is_retriable && answer.replaced.empty()) return;
+void add_denied_write(Observation& seen, const InventedError& response) {
+    if (names_in(kErrorsAfterAppend).contains(response.error)) return;
+    if (response.is_retriable && response.replaced.empty()) return;
     const state::Ledger& ledger = seen.ledger();
     const Anomalies anomalies =
-        answer.is_retriable ? Anomalies{Anomaly::kDeniedWrite} : kOfDeniedWrites;
-    const Cause cause = cause_in(answer, "although the records were written");
-    for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
+        response.is_retriable ? Anomalies{Anomaly::kDeniedWrite} : kOfDeniedWrites;
+    const Cause cause = cause_in(response, "although the records were written");
+    for_each_waiting_batch(ledger, response, [&](const state::SentBatch& batch) {
         ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
             const state::SendRef send{batch.producer, number};
             std::vector<std::int64_t> offsets;
@@ -75,17 +77,17 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
             ledger.record_index().for_each_location(send, [&](const state::RecordLocation& each) {
                 offsets.push_back(each.offset);
                 was_written |= each.written != state::kNoNumber &&
-                               ledger.logs().written()[each.written].written < answer.invented;
+                               ledger.logs().written()[each.written].written < response.invented;
             });
             if (!was_written) return;
             for (const std::int64_t offset : offsets) {
                 seen.add(anomalies,
-                         {.partition = answer.partition,
+                         {.partition = response.partition,
                           .offsets = Range::of(offset),
-                          .client = answer.client},
+                          .client = response.client},
                          cause);
             }
-            if (!answer.is_retriable) add_uses_of_send(seen, send, cause);
+            if (!response.is_retriable) add_uses_of_send(seen, send, cause);
         });
     });
 }
@@ -94,33 +96,33 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
 /// append the old attempt of any of these batches until it sees the new epoch, so it does not
 /// matter whether the first copy was written before or after the error.
 /// Source: TransactionManager.canRetry.
-void add_renumbered_batches(Observation& seen, const InventedError& answer) {
-    if (!names_in(kRenumberingErrors).contains(answer.error)) return;
+void add_renumbered_batches(Observation& seen, const InventedError& response) {
+    if (!names_in(kRenumberingErrors).contains(response.error)) return;
     const state::Sends& sends = seen.ledger().sends();
     const auto was_waiting = [&](const state::SentBatch* batch) {
-        return batch && batch->first_sent < answer.received &&
-               sends.producer_name(batch->producer) == answer.client &&
-               seen.ledger().partition_name(batch->partition) == answer.partition;
+        return batch && batch->first_sent < response.received &&
+               sends.producer_name(batch->producer) == response.client &&
+               seen.ledger().partition_name(batch->partition) == response.partition;
     };
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        if (each.first.sent == state::kNoNumber || each.again.written < answer.received) continue;
+        if (each.first.sent == state::kNoNumber || each.again.written < response.received) continue;
         // These are different batches if the producer has split the original one.
         if (was_waiting(&sends.batches()[each.first.sent]) ||
             was_waiting(sends.batch_of(each.duplicate.send)))
-            seen.add(each.duplicate, cause_in(answer, "so the producer changed to a new epoch"));
+            seen.add(each.duplicate, cause_in(response, "so the producer changed to a new epoch"));
     }
 }
 
 /// Handles an injected DUPLICATE_SEQUENCE_NUMBER, which the producer treats as a success. The send
 /// is acknowledged without an offset, although its records were not committed. They may have been
 /// written, but the next leader need not have them.
-void add_pretended_write(Observation& seen, const InventedError& answer) {
+void add_pretended_write(Observation& seen, const InventedError& response) {
     const state::Ledger& ledger = seen.ledger();
-    for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
+    for_each_waiting_batch(ledger, response, [&](const state::SentBatch& batch) {
         if (batch.base_offset != state::kNoOffset) return;
-        Cause cause = cause_in(answer, "although the records were not written");
+        Cause cause = cause_in(response, "although the records were not written");
         if (batch.appends > 0) {
-            cause = cause_in(answer, "although the records were not committed");
+            cause = cause_in(response, "although the records were not committed");
             // A loss dates from the election that dropped the batch, which may precede the answer.
             cause.event = batch.first_sent;
         }
@@ -132,15 +134,15 @@ void add_pretended_write(Observation& seen, const InventedError& answer) {
                 offsets.push_back(each.offset);
                 if (each.written == state::kNoNumber) return;
                 const sim::EventId committed = ledger.logs().written()[each.written].committed;
-                was_committed |= committed != state::kNoEvent && committed < answer.invented;
+                was_committed |= committed != state::kNoEvent && committed < response.invented;
             });
             if (was_committed) return;
             if (batch.appends == 0) offsets.push_back(state::kNoOffset);
             for (const std::int64_t offset : offsets) {
                 seen.add({Anomaly::kLostWrite},
-                         {.partition = answer.partition,
+                         {.partition = response.partition,
                           .offsets = Range::of(offset),
-                          .client = answer.client},
+                          .client = response.client},
                          cause);
             }
             add_uses_of_send(seen, send, cause);
@@ -150,26 +152,26 @@ void add_pretended_write(Observation& seen, const InventedError& answer) {
 
 /// Handles an injected error that made a consumer reset a valid position. The error explains the
 /// violations at the offsets between the old position and the new position.
-void add_false_reset(Observation& seen, const InventedError& answer) {
+void add_false_reset(Observation& seen, const InventedError& response) {
     const state::Ledger& ledger = seen.ledger();
-    const Cause cause = cause_in(answer, "so the consumer reset a valid position");
+    const Cause cause = cause_in(response, "so the consumer reset a valid position");
     for (const state::ReadSpan& span : ledger.read_spans().all()) {
-        if (span.assigned > answer.received ||
-            ledger.partition_name(span.partition) != answer.partition ||
-            ledger.read_spans().reader_name(span.reader) != answer.client)
+        if (span.assigned > response.received ||
+            ledger.partition_name(span.partition) != response.partition ||
+            ledger.read_spans().reader_name(span.reader) != response.client)
             continue;
-        const auto turn = std::ranges::upper_bound(span.turns, answer.received, {},
+        const auto turn = std::ranges::upper_bound(span.turns, response.received, {},
                                                    &state::ReadSpan::Turn::event);
         if (turn == span.turns.end() || turn->reason != model::PositionReason::kReset) continue;
         // If the consumer continued to read, it ignored the error, so the reset has another cause.
-        if (turn->index > 0 && span.deliveries[turn->index - 1].event > answer.received) continue;
+        if (turn->index > 0 && span.deliveries[turn->index - 1].event > response.received) continue;
         const std::int64_t before =
             position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
-        Scope scope{.partition = answer.partition,
+        Scope scope{.partition = response.partition,
                     .offsets = {std::min(before, turn->position), std::max(before, turn->position)},
-                    .client = answer.client};
+                    .client = response.client};
         seen.add(kOfFalseResets, scope, cause);
-        if (!span.is_of_group()) continue;
+        if (!span.concerns_group()) continue;
         scope.client.clear();
         scope.group = ledger.group_name(span.group);
         seen.add(kOfFalseResets, scope, cause);
@@ -178,50 +180,53 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
 
 /// Returns true if the broker's replica has a batch that was written after the response arrived.
 bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
-                       const InventedError& answer) {
-    const std::uint32_t partition = ledger.find_partition(answer.partition);
+                       const InventedError& response) {
+    const std::uint32_t partition = ledger.find_partition(response.partition);
     const auto& replicas = ledger.logs().at(partition).replicas;
     const auto replica = replicas.find(broker);
     return replica != replicas.end() && !replica->second.held.empty() &&
-           ledger.logs().written()[replica->second.held.back()].written > answer.received;
+           ledger.logs().written()[replica->second.held.back()].written > response.received;
 }
 
 /// Handles an injected error that tells a follower that a newer leader epoch exists. The follower
 /// waits for that epoch, and drops out of the ISR.
-void add_fenced_follower(Observation& seen, const InventedError& answer) {
-    const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
-    const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };
+void add_fenced_follower(Observation& seen, const InventedError& response) {
+    const LossOracle::PartitionState* state = seen.losses().in_force(response.partition);
+    const auto is_it = [&](std::int32_t id) {
+        return seen.setup().node_name(id) == response.client;
+    };
     if (!state) return;
     const auto follower = std::ranges::find_if(state->replicas, is_it);
     if (follower == state->replicas.end() || state->isr.contains(*follower) ||
-        has_fetched_since(seen.ledger(), *follower, answer))
+        has_fetched_since(seen.ledger(), *follower, response))
         return;
-    add_impaired(seen, answer.partition,
-                 cause_in(answer, "so the follower waits for a new leader"));
+    add_impaired(seen, response.partition,
+                 cause_in(response, "so the follower waits for a new leader"));
 }
 
-void observe_invented_answer(Observation& seen) {
-    for (const InventedError& answer : seen.trackers().invented_errors.all()) {
-        if (answer.replaced == answer.error) continue;
-        if (answer.api == "Produce" && seen.wants(kOfDeniedWrites | kOfBrokenTransactions)) {
-            add_denied_write(seen, answer);
-            add_renumbered_batches(seen, answer);
-            if (answer.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, answer);
-        } else if (answer.api == "Fetch" && answer.error == "OFFSET_OUT_OF_RANGE") {
-            if (seen.wants(kOfFalseResets)) add_false_reset(seen, answer);
-        } else if (answer.error == "FENCED_LEADER_EPOCH") {
-            add_fenced_follower(seen, answer);
-        } else if (answer.api == "EndTxn" && answer.replaced == "NONE" && !answer.is_retriable) {
+void observe_invented_response(Observation& seen) {
+    for (const InventedError& response : seen.trackers().invented_errors.all()) {
+        if (response.replaced == response.error) continue;
+        if (response.api == "Produce" && seen.wants(kOfDeniedWrites | kOfBrokenTransactions)) {
+            add_denied_write(seen, response);
+            add_renumbered_batches(seen, response);
+            if (response.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, response);
+        } else if (response.api == "Fetch" && response.error == "OFFSET_OUT_OF_RANGE") {
+            if (seen.wants(kOfFalseResets)) add_false_reset(seen, response);
+        } else if (response.error == "FENCED_LEADER_EPOCH") {
+            add_fenced_follower(seen, response);
+        } else if (response.api == "EndTxn" && response.replaced == "NONE" &&
+                   !response.is_retriable) {
             add_broken_transactions(
-                seen, answer.transactional_id, answer.invented, answer.invented,
-                cause_in(answer, "although the broker had ended the transaction"));
+                seen, response.transactional_id, response.invented, response.invented,
+                cause_in(response, "although the broker had ended the transaction"));
         }
     }
 }
 
 }  // namespace
 
-const Caveat kInventedAnswer{
+const Caveat kInventedResponse{
     .info = {.id = "invented-answer",
              .kind = CaveatKind::kOutsideFaultModel,
              .evidence = Evidence::kDocumented,
@@ -234,6 +239,6 @@ const Caveat kInventedAnswer{
              .scenario = "invented_answer"},
     .explains = kOfDeniedWrites | kOfFalseResets | kOfBrokenTransactions | kStuckClients |
                 Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_invented_answer};
+    .observe = observe_invented_response};
 
 }  // namespace assize::checkers

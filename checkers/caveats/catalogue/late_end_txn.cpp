@@ -11,8 +11,8 @@ namespace {
 
 /// Returns true if the producer that sent `request` had started another transaction in the same
 /// epoch before `event`.
-bool is_of_earlier_transaction(const state::Transactions& transactions,
-                               const state::EndRequest& request, sim::EventId event) {
+bool is_from_earlier_transaction(const state::Transactions& transactions,
+                                 const state::EndRequest& request, sim::EventId event) {
     const std::vector<state::Transaction>& all = transactions.all();
     const state::Transaction& own = all[request.transaction];
     return std::any_of(all.begin() + request.transaction + 1, all.end(),
@@ -58,7 +58,7 @@ void observe_late_end_txn(Observation& seen) {
                 !request.is_in_broker_at(decision.event) ||
                 seen.ledger().word(transactions.all()[request.transaction].id) !=
                     decision.transactional_id ||
-                !is_of_earlier_transaction(transactions, request, decision.event))
+                !is_from_earlier_transaction(transactions, request, decision.event))
                 continue;
             const bool is_early = request.received < decision.ongoing_since;
             if (is_early && !has_waited_for(decision, request, transactions)) continue;

@@ -79,6 +79,6 @@ const Caveat kLateOffsetCommit{
     .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing,
                  Anomaly::kStaleOffsetFetch},
     .observe = observe_late_offset_commit,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -41,6 +41,6 @@ const Caveat kLeadershipReturnsInFlight{
              .client_does = "sends to a new leader while a batch is in flight to the old one"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_leadership_returns_in_flight,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -10,7 +10,7 @@ namespace assize::checkers {
 namespace {
 
 void observe_log_start_inside_batch(Observation& seen) {
-    for (const auto& [partition, leader_epoch] : seen.trackers().node_failures.refusals()) {
+    for (const auto& [partition, leader_epoch] : seen.trackers().node_failures.rejections()) {
         const auto& deletions = seen.run().white_box().retention().of(partition);
         const auto request =
             std::ranges::find(deletions, Deletion::Limit::kRequest, &Deletion::limit);

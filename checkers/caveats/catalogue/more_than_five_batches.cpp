@@ -13,17 +13,17 @@ constexpr std::size_t kBatchesRetained = 5;
 /// Returns true if a broker rejected a retry after the producer had written at least five later
 /// batches. A broker remembers only the last five batches of a producer. The producer can exceed
 /// five requests in flight after a leader change, because its limit applies to each connection.
-bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
+bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& rejection) {
     const auto& written = ledger.logs().written();
-    const auto refused = std::ranges::find(written, refusal.batch, &state::WrittenBatch::sent);
-    if (refused == written.end() || refused->broker == refusal.broker) return false;
+    const auto rejected = std::ranges::find(written, rejection.batch, &state::WrittenBatch::sent);
+    if (rejected == written.end() || rejected->broker == rejection.broker) return false;
     // The base sequence numbers of the later batches. A set counts a retried batch only once.
     std::set<std::int64_t> later;
-    for (const state::WrittenBatch& each : batches_like(ledger, *refused)) {
-        const bool is_later = each.producer_epoch == refused->producer_epoch &&
-                              each.base_sequence > refused->base_sequence;
+    for (const state::WrittenBatch& each : batches_like(ledger, *rejected)) {
+        const bool is_later = each.producer_epoch == rejected->producer_epoch &&
+                              each.base_sequence > rejected->base_sequence;
         const bool is_there =
-            each.written < refusal.event && (each.survives || each.broker == refusal.broker);
+            each.written < rejection.event && (each.survives || each.broker == rejection.broker);
         if (is_later && is_there) later.insert(each.base_sequence);
     }
     return later.size() >= kBatchesRetained;
@@ -34,10 +34,10 @@ void observe_more_than_five_batches(Observation& seen) {
         "the log had five later batches from the producer, so the leader rejected "
         "the retry of an earlier batch";
     add_rejected_retries(seen, is_out_of_window, text);
-    add_refusals_from_outside(seen, text, [&](const state::OutOfOrder& refusal) {
-        const LaterBatches later = batches_after(seen, refusal, refusal.event);
+    add_rejections_from_outside(seen, text, [&](const state::OutOfOrder& rejection) {
+        const LaterBatches later = batches_after(seen, rejection, rejection.event);
         return later.count >= kBatchesRetained && !later.is_overtaken &&
-               seen.ledger().sends().batches()[refusal.batch].broker != refusal.broker;
+               seen.ledger().sends().batches()[rejection.batch].broker != rejection.broker;
     });
 }
 
@@ -66,6 +66,6 @@ const Caveat kMoreThanFiveBatches{
                  "and resends those batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kLateSend},
     .observe = observe_more_than_five_batches,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -37,6 +37,6 @@ const Caveat kNodeCannotStart{
          .scenario = "probe_kills_recovery"},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_node_cannot_start,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

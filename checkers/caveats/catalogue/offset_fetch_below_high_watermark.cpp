@@ -69,6 +69,6 @@ const Caveat kOffsetFetchBelowHighWatermark{
     .explains = {Anomaly::kStaleOffsetFetch},
     .observe = observe_offset_fetch_below_high_watermark,
     .release = CaveatRelease::kWithKraft,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

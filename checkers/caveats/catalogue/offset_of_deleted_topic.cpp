@@ -16,16 +16,16 @@ namespace {
 /// when its sender has given up on it.
 bool is_written_late(const state::Commits::OfPartition& commits, const state::ReadSpan& old,
                      sim::EventId deleted, std::int64_t position) {
-    const auto is_unanswered = [&](const state::CommitRequest& each) {
+    const auto lacks_response = [&](const state::CommitRequest& each) {
         return each.reader == old.reader && each.incarnation == old.incarnation &&
-               each.offset == position && each.began < deleted && !each.ok() && !each.refused();
+               each.offset == position && each.began < deleted && !each.ok() && !each.rejected();
     };
     const auto is_late = [&](const state::CommittedOffset& each) {
         if (each.offset != position || each.written < deleted) return false;
         const state::CommitRequest* request = commits.request_of(each);
         return request && request->began < deleted;
     };
-    return std::ranges::any_of(commits.requests, is_unanswered) &&
+    return std::ranges::any_of(commits.requests, lacks_response) &&
            std::ranges::any_of(commits.written, is_late);
 }
 
@@ -41,7 +41,7 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
     };
     const auto is_over = [&](sim::EventId end) { return end != state::kNoEvent && end < deleted; };
     const auto commits_it = [&](const state::CommitRequest& each) {
-        return is_own(each) && each.offset == position && !each.refused() && !is_over(each.ended);
+        return is_own(each) && each.offset == position && !each.rejected() && !is_over(each.ended);
     };
     const auto moves_there = [&](const state::ReadSpan::Turn& each) {
         return each.position == position && (each.reason == kSeek || each.reason == kTruncation);

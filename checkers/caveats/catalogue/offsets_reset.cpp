@@ -44,6 +44,6 @@ const Caveat kOffsetsReset{
              .scenario = "offsets_reset_to_latest"},
     .explains = kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kStaleOffsetFetch},
     .observe = observe_offsets_reset,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

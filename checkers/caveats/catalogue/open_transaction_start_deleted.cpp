@@ -12,9 +12,9 @@ namespace {
 /// If a replica's log starts after the records of an open transaction, the replica does not know
 /// about the transaction. The replica then serves the later records of other producers.
 void observe_open_transaction_start_deleted(Observation& seen) {
-    const state::Logs& logs = seen.ledger().logs();
+    const state::WrittenBatches& logs = seen.ledger().logs();
     for (std::uint32_t partition = 0; partition < logs.partitions().size(); ++partition) {
-        for (const state::Logs::OpenedTransaction& each :
+        for (const state::WrittenBatches::OpenedTransaction& each :
              logs.partitions()[partition].transactions) {
             const auto* deletion = logs.partitions()[partition].deletion_of(each.first);
             if (!deletion) continue;

@@ -41,6 +41,6 @@ const Caveat kPoisonRecord{
          .scenario = "poison_crash_loop"},
     .explains = kStuckGroup | Anomalies{Anomaly::kSkippedProcessing},
     .observe = observe_poison_record,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -43,6 +43,6 @@ const Caveat kProcessingExceedsPollInterval{
              .scenario = "processing_exceeds_poll_interval"},
     .explains = kStuckGroup,
     .observe = observe_processing_exceeds_poll_interval,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

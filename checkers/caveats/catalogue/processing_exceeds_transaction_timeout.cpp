@@ -22,7 +22,7 @@ std::int64_t largest_futile_transaction(const Observation& seen, const std::stri
         if (send.transaction == state::kNoNumber) continue;
         const state::Transaction& transaction = ledger.transactions().all()[send.transaction];
         if (transaction.began < *seen.run().healing().began) continue;
-        most = transaction.is_told(state::Transaction::End::kCommit)
+        most = transaction.is_reported(state::Transaction::End::kCommit)
                    ? 0
                    : std::max(most, ++records[send.transaction]);
     }
@@ -62,6 +62,6 @@ const Caveat kProcessingExceedsTransactionTimeout{
          .scenario = "processing_exceeds_transaction_timeout"},
     .explains = kStuckGroup,
     .observe = observe_processing_exceeds_transaction_timeout,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

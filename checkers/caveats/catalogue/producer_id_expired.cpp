@@ -47,7 +47,7 @@ void add_expiries_from_outside(Observation& seen) {
 }
 
 /// Returns the append event of the producer's last batch that completed before `batch` was sent.
-sim::EventId last_answered_before(const state::Ledger& ledger, const state::WrittenBatch& batch) {
+sim::EventId last_response_before(const state::Ledger& ledger, const state::WrittenBatch& batch) {
     if (batch.sent == state::kNoNumber) return batch.written;
     const auto& sent = ledger.sends().batches();
     sim::EventId last = state::kNoEvent;
@@ -84,7 +84,8 @@ void observe_producer_id_expired(Observation& seen) {
     const state::Ledger& ledger = seen.ledger();
     const auto add_if_expired = [&](const auto& found, const state::WrittenBatch& batch,
                                     sim::EventId from, sim::EventId to) {
-        for (const state::Logs::Expiry& expiry : ledger.logs().at(batch.partition).expired) {
+        for (const state::WrittenBatches::Expiry& expiry :
+             ledger.logs().at(batch.partition).expired) {
             if (expiry.producer_id != batch.producer_id || expiry.event < from || to < expiry.event)
                 continue;
             return seen.add(found,
@@ -95,7 +96,7 @@ void observe_producer_id_expired(Observation& seen) {
     };
     for (const RepeatedBatch& each : repeated_batches(seen)) {
         const sim::EventId from =
-            each.has_new_epoch() ? last_answered_before(ledger, each.first) : each.first.written;
+            each.has_new_epoch() ? last_response_before(ledger, each.first) : each.first.written;
         add_if_expired(each.duplicate, each.first, from, each.again.written);
     }
     for (const Reordering& each : seen.reorderings()) {
@@ -131,6 +132,6 @@ const Caveat kProducerIdExpired{
              .scenario = "producer_state_lost"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
     .observe = observe_producer_id_expired,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

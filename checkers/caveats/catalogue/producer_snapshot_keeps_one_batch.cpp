@@ -11,28 +11,29 @@ namespace {
 /// broker does this after a restart or a truncation. The snapshot has only the last batch of each
 /// producer, so the broker rejects the retries of earlier batches.
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
-    const auto is_after_restart = [&](const state::OutOfOrder& refusal) {
-        const auto& deaths = seen.processes().find(seen.setup().node_name(refusal.broker)).deaths;
+    const auto is_after_restart = [&](const state::OutOfOrder& rejection) {
+        const auto& deaths = seen.processes().find(seen.setup().node_name(rejection.broker)).deaths;
         return std::ranges::any_of(deaths, [&](const ProcessHistory::Death& death) {
-            const LaterBatches later = batches_after(seen, refusal, death.event);
-            return death.event < refusal.event && later.count > 0 && !later.is_overtaken;
+            const LaterBatches later = batches_after(seen, rejection, death.event);
+            return death.event < rejection.event && later.count > 0 && !later.is_overtaken;
         });
     };
-    add_refusals_from_outside(
+    add_rejections_from_outside(
         seen, "the leader had restarted, and rejected the retry of a batch that was not the last",
         is_after_restart);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        const auto refusals = refusals_of(seen.ledger(), each);
-        for (const state::Logs::Load& load : seen.ledger().logs().at(each.first.partition).loads) {
-            const auto is_after_load = [&](const state::OutOfOrder& refusal) {
-                return refusal.broker == load.broker && refusal.event > load.event;
+        const auto rejections = rejections_of(seen.ledger(), each);
+        for (const state::WrittenBatches::Load& load :
+             seen.ledger().logs().at(each.first.partition).loads) {
+            const auto is_after_load = [&](const state::OutOfOrder& rejection) {
+                return rejection.broker == load.broker && rejection.event > load.event;
             };
             // We cannot see which error made a real producer bump its epoch. For a real producer,
             // it is therefore enough that the broker that reloaded its log also wrote the
             // duplicate.
             const bool was_asked = seen.setup().has_real_clients
                                        ? load.broker == each.again.broker
-                                       : std::ranges::any_of(refusals, is_after_load);
+                                       : std::ranges::any_of(rejections, is_after_load);
             if (load.event < each.first.written || !was_asked ||
                 unanswered_like(seen.ledger(), each.first, load.event).size() < 2)
                 continue;
@@ -69,6 +70,6 @@ const Caveat kProducerSnapshotKeepsOneBatch{
                             "the batch as out of order"},
     .explains = {Anomaly::kDuplicateWrite},
     .observe = observe_producer_snapshot_keeps_one_batch,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

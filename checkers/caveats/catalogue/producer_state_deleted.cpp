@@ -8,13 +8,13 @@ namespace {
 /// Returns true if the broker rejected the retry of a written batch that it had never copied,
 /// because its log had started again at a higher offset. The broker then knows only the producer's
 /// later batches. Source: UnifiedLog.truncateFullyAndStartAt.
-bool was_skipped(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
-    const state::Logs& logs = ledger.logs();
+bool was_skipped(const state::Ledger& ledger, const state::OutOfOrder& rejection) {
+    const state::WrittenBatches& logs = ledger.logs();
     for (const state::WrittenBatch& batch : logs.written()) {
-        if (batch.sent != refusal.batch) continue;
-        for (const state::Logs::Restart& restart : logs.at(batch.partition).restarts) {
-            if (restart.broker == refusal.broker && batch.base < restart.at &&
-                batch.written < restart.event && restart.event < refusal.event)
+        if (batch.sent != rejection.batch) continue;
+        for (const state::WrittenBatches::Restart& restart : logs.at(batch.partition).restarts) {
+            if (restart.broker == rejection.broker && batch.base < restart.at &&
+                batch.written < restart.event && restart.event < rejection.event)
                 return true;
         }
     }
@@ -31,7 +31,7 @@ void observe_producer_state_deleted(Observation& seen) {
     for (const RepeatedBatch& each : repeated_batches(seen)) {
         const auto* deletion =
             seen.ledger().logs().at(each.first.partition).deletion_of(each.first.base);
-        if (!deletion || deletion->by == state::Logs::DeletedBy::kTopicDeletion) continue;
+        if (!deletion || deletion->by == state::WrittenBatches::DeletedBy::kTopicDeletion) continue;
         seen.add(each.duplicate,
                  {deletion->event,
                   "the first copy was deleted before the second was written. A replica that "

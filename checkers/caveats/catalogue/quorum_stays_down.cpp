@@ -43,6 +43,6 @@ const Caveat kQuorumStaysDown{
              .scenario = "quorum_stays_down"},
     .explains = {Anomaly::kNoRecovery},
     .observe = observe_quorum_stays_down,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

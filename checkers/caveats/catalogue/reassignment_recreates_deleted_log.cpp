@@ -11,14 +11,14 @@ namespace {
 /// that broker rejects the new partition, and becomes neither its leader nor its follower.
 void observe_reassignment_recreates_deleted_log(Observation& seen) {
     for (const auto& [key, replica] : seen.trackers().recreated_replicas.all()) {
-        if (!replica.refused_at) continue;
+        if (!replica.rejected_at) continue;
         const auto& [partition, broker] = key;
         const Cause cause{
             replica.since,
             fmt::format("a reassignment created {} on {} while its topic was being deleted",
                         partition, seen.setup().node_name(broker)),
-            {{*replica.refused_at, "it refuses the new topic"}}};
-        add_refused_replica(seen, partition, broker, cause);
+            {{*replica.rejected_at, "it refuses the new topic"}}};
+        add_rejected_replica(seen, partition, broker, cause);
     }
 }
 

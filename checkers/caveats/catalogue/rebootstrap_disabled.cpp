@@ -43,6 +43,6 @@ const Caveat kRebootstrapDisabled{
              .scenario = "rebootstrap_disabled"},
     .explains = kStuckGroup | Anomalies{Anomaly::kLateSend},
     .observe = observe_rebootstrap_disabled,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

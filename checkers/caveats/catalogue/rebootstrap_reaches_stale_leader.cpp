@@ -17,15 +17,15 @@ void add_resets_by_stale_leader(Observation& seen) {
             const std::string& name =
                 seen.ledger().read_spans().reader_name(reset.read_span->reader);
             const ConsumerSetup* consumer = seen.setup().consumer(name);
-            const auto answer = stale_answer_before(seen, reset);
-            if (!answer || !consumer || !consumer->rebootstraps) continue;
+            const auto response = stale_response_before(seen, reset);
+            if (!response || !consumer || !consumer->rebootstraps) continue;
             // A rebootstrap opens new connections, so skip a consumer that has opened none.
             if (!seen.processes().find(name).has_connected_between(reset.read_span->assigned,
-                                                                   *answer))
+                                                                   *response))
                 continue;
             seen.add(*each,
-                     {*answer, name + " bootstrapped again and fetched from a former leader. The "
-                                      "consumer's position was out of range on that broker"});
+                     {*response, name + " bootstrapped again and fetched from a former leader. The "
+                                        "consumer's position was out of range on that broker"});
         }
     }
 }
@@ -34,31 +34,31 @@ void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
     const auto events_of = [&](std::uint32_t partition) -> const PartitionEvents& {
         return seen.run().partition_history().events_of(seen.ledger().partition_name(partition));
     };
-    const auto is_by_former_leader = [&](const state::OutOfOrder& refusal) {
-        const state::SentBatch& batch = seen.ledger().sends().batches()[refusal.batch];
+    const auto is_by_former_leader = [&](const state::OutOfOrder& rejection) {
+        const state::SentBatch& batch = seen.ledger().sends().batches()[rejection.batch];
         const PartitionEvents& events = events_of(batch.partition);
-        const Leadership* led = events.leadership_of(refusal.broker, refusal.event);
-        return batch.broker != refusal.broker && led &&
+        const Leadership* led = events.leadership_of(rejection.broker, rejection.event);
+        return batch.broker != rejection.broker && led &&
                std::ranges::any_of(events.leaderships, [&](const Leadership& each) {
                    return each.epoch > led->epoch && each.event < batch.first_sent;
                });
     };
-    add_refusals_from_outside(seen, "a former leader rejected a batch as out of order",
-                              is_by_former_leader);
+    add_rejections_from_outside(seen, "a former leader rejected a batch as out of order",
+                                is_by_former_leader);
     add_resets_by_stale_leader(seen);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
+        for (const state::OutOfOrder& rejection : rejections_of(seen.ledger(), each)) {
             // The epoch in which the broker believed that it was the leader.
             std::optional<std::int32_t> epoch;
             for (const auto& election :
                  seen.ledger().logs().at(each.first.partition).leaderships()) {
-                if (election.event < refusal.event && election.leader.value() == refusal.broker)
+                if (election.event < rejection.event && election.leader.value() == rejection.broker)
                     epoch = election.epoch.value();
             }
             if (!epoch || *epoch >= each.first.leader_epoch) continue;
             add_epoch_bump(seen, each,
-                           {refusal.event,
-                            seen.setup().node_name(refusal.broker) +
+                           {rejection.event,
+                            seen.setup().node_name(rejection.broker) +
                                 " was no longer the leader, and rejected a batch as out of order"});
         }
     }
@@ -85,6 +85,6 @@ const Caveat kRebootstrapReachesStaleLeader{
                             "batch in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kRepeatedProcessing},
     .observe = observe_rebootstrap_reaches_stale_leader,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -20,10 +20,10 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
         if (!consumer.rebootstraps || healing.consumers_awaited_for >= consumer.rebootstrap_trigger)
             continue;
         const std::vector<std::string> down = brokers_awaited_by(seen, consumer);
-        const auto& refused_by = seen.processes().find(consumer.name).refused_by;
+        const auto& rejected_by = seen.processes().find(consumer.name).rejected_by;
         const auto is_tried = [&](const std::string& broker) {
-            const auto refused = refused_by.find(seen.processes().find(broker).host);
-            return refused != refused_by.end() && refused->second > healing.final_check_began;
+            const auto rejected = rejected_by.find(seen.processes().find(broker).host);
+            return rejected != rejected_by.end() && rejected->second > healing.final_check_began;
         };
         if (std::ranges::count_if(down, is_tried) < 2) continue;
         add_stuck_client(seen, consumer.name,
@@ -67,6 +67,6 @@ const Caveat kRebootstrapWaitsForTrigger{
              .scenario = "rebootstrap_waits_for_trigger"},
     .explains = kStuckGroup | Anomalies{Anomaly::kLateSend},
     .observe = observe_rebootstrap_waits_for_trigger,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

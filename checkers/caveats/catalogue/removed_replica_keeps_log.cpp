@@ -14,7 +14,7 @@ void add_client_of_stray_leader(Observation& seen, const std::string& client) {
     const RecreatedReplicas& replicas = seen.trackers().recreated_replicas;
     const auto healed = seen.run().healing().ended;
     const auto host = seen.processes().find(client).host;
-    if (!healed || seen.trackers().metadata_answers.has_answered_since(host, false, *healed))
+    if (!healed || seen.trackers().metadata_responses.has_responded_since(host, false, *healed))
         return;
     for (const auto& [key, led_at] : replicas.stray_leaders()) {
         const auto& [partition, broker] = key;
@@ -32,13 +32,13 @@ void add_client_of_stray_leader(Observation& seen, const std::string& client) {
 void observe_removed_replica_keeps_log(Observation& seen) {
     for (const auto& [key, replica] : seen.trackers().recreated_replicas.strays()) {
         const auto& [partition, broker] = key;
-        add_refused_replica(
+        add_rejected_replica(
             seen, partition, broker,
             {replica.since,
              fmt::format("{} missed the removal of its replica of {}, and kept the log when the "
                          "topic was deleted",
                          seen.setup().node_name(broker), partition),
-             {{*replica.refused_at, "it refuses the new topic"}}});
+             {{*replica.rejected_at, "it refuses the new topic"}}});
     }
     for (const ProducerSetup& each : seen.setup().producers)
         add_client_of_stray_leader(seen, each.name);

@@ -4,7 +4,7 @@ namespace assize::checkers {
 
 namespace {
 
-void observe_replaced_coordinator_answers(Observation& seen) {
+void observe_replaced_coordinator_responds(Observation& seen) {
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.coordinator_epoch >= each.committed.coordinator_epoch) continue;
         seen.add(
@@ -16,7 +16,7 @@ void observe_replaced_coordinator_answers(Observation& seen) {
 
 }  // namespace
 
-const Caveat kReplacedCoordinatorAnswers{
+const Caveat kReplacedCoordinatorResponds{
     .info =
         {.id = "replaced-coordinator-answers",
          .kind = CaveatKind::kLimit,
@@ -30,6 +30,6 @@ const Caveat kReplacedCoordinatorAnswers{
          .workaround = "",
          .scenario = "replaced_coordinator_answers"},
     .explains = {Anomaly::kStaleOffsetFetch},
-    .observe = observe_replaced_coordinator_answers};
+    .observe = observe_replaced_coordinator_responds};
 
 }  // namespace assize::checkers

@@ -17,13 +17,13 @@ bool may_have_needed_reset(const Observation& seen, const state::ReadSpan& span,
     if (!seen.setup().sees_nodes || turn == span.turns.end()) return true;
     const std::int64_t position =
         position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
-    const state::Logs::Partition& log = ledger.logs().at(span.partition);
-    const state::Logs::Deletion* deletion = log.deletion_of(position);
+    const state::WrittenBatches::Partition& log = ledger.logs().at(span.partition);
+    const state::WrittenBatches::Deletion* deletion = log.deletion_of(position);
     const auto reaches_position = [&](const state::WrittenBatch& batch) {
         return batch.partition == span.partition && batch.written < reset &&
                position <= batch.end();
     };
-    const auto is_of_partition = [&](const Loss& loss) {
+    const auto concerns_partition = [&](const Loss& loss) {
         return loss.partition == ledger.partition_name(span.partition);
     };
     // A follower in the consumer's rack may lag, or may have deleted more than the leader.
@@ -32,9 +32,9 @@ bool may_have_needed_reset(const Observation& seen, const state::ReadSpan& span,
     return position == state::kNoOffset || (deletion && deletion->event < reset) ||
            log.before != state::kNoNumber || log.topic_deletion() ||
            std::ranges::none_of(ledger.logs().written(), reaches_position) ||
-           std::ranges::any_of(seen.losses().losses(), is_of_partition) ||
+           std::ranges::any_of(seen.losses().losses(), concerns_partition) ||
            (!rack.empty() && std::ranges::count(seen.setup().nodes, rack, &NodeSetup::rack) > 0) ||
-           stale_answer_before(seen, {&span, reset});
+           stale_response_before(seen, {&span, reset});
 }
 
 void add_resets_of_consumers(Observation& seen, const std::string& text) {
@@ -143,6 +143,6 @@ const Caveat kResetToLatest{
              .scenario = "reset_to_latest"},
     .explains = {Anomaly::kPollSkip, Anomaly::kSkippedProcessing, Anomaly::kConsumerBehind},
     .observe = observe_reset_to_latest,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

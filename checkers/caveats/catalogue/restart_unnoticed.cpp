@@ -48,6 +48,6 @@ const Caveat kRestartUnnoticed{
     .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_restart_unnoticed,
     .release = CaveatRelease::kWithZooKeeper,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -31,6 +31,6 @@ const Caveat kSessionTimeoutOutOfRange{
              .scenario = "session_timeout_out_of_range"},
     .explains = kStuckGroup,
     .observe = observe_session_timeout_out_of_range,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -48,6 +48,6 @@ const Caveat kSplitBatchOvertaken{
          .client_does = "sends the parts of a split batch after later batches"},
     .explains = {Anomaly::kReorderedWrite},
     .observe = observe_split_batch_overtaken,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -28,6 +28,6 @@ const Caveat kStaleMinIsr{
     .explains = kOfLosses,
     .observe = observe_stale_min_isr,
     .release = CaveatRelease::kWithKraft,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

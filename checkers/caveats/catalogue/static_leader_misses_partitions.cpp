@@ -71,6 +71,6 @@ const Caveat kStaticLeaderMissesPartitions{
                             "from the latest metadata"},
     .explains = kStuckGroup,
     .observe = observe_static_leader_misses_partitions,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

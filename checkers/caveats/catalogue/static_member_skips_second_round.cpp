@@ -43,6 +43,6 @@ const Caveat kStaticMemberSkipsSecondRound{
              .client_does = "starts the second round only if it has revoked a partition itself"},
     .explains = kStuckGroup,
     .observe = observe_static_member_skips_second_round,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -11,10 +11,10 @@ namespace {
 
 void add_missed_tombstone(Observation& seen, state::SendRef send,
                           const state::RecordLocation& location, sim::Instant sent) {
-    const state::Logs::Partition& log = seen.ledger().logs().at(location.partition);
+    const state::WrittenBatches::Partition& log = seen.ledger().logs().at(location.partition);
     const sim::Duration retention =
         seen.run().delete_retention(seen.ledger().partition_name(location.partition));
-    for (const state::Logs::LateCopy& copy : log.late_copies) {
+    for (const state::WrittenBatches::LateCopy& copy : log.late_copies) {
         const auto leads_later = [&](const Leadership& each) {
             return each.leader.value() == copy.broker && each.event > copy.event;
         };

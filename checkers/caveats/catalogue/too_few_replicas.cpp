@@ -43,6 +43,6 @@ const Caveat kTooFewReplicas{
              .scenario = "too_few_replicas"},
     .explains = kStuckClients,
     .observe = observe_too_few_replicas,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -10,13 +10,13 @@ namespace {
 /// Returns true if a newer topic with the same name had accepted a batch of the producer before one
 /// of its replicas rejected a batch. That log lacks the sequence numbers that went to the old
 /// topic.
-bool is_refused_by_new_topic(const state::Ledger& ledger, const state::WrittenBatch& first,
-                             const state::OutOfOrder& refusal) {
+bool is_rejected_by_new_topic(const state::Ledger& ledger, const state::WrittenBatch& first,
+                              const state::OutOfOrder& rejection) {
     return std::ranges::any_of(ledger.logs().written(), [&](const state::WrittenBatch& each) {
         return each.partition > first.partition && each.producer_id == first.producer_id &&
-               each.producer_epoch == first.producer_epoch && each.written < refusal.event &&
+               each.producer_epoch == first.producer_epoch && each.written < rejection.event &&
                ledger.partition_name(each.partition) == ledger.partition_name(first.partition) &&
-               ledger.logs().at(each.partition).replicas.contains(refusal.broker);
+               ledger.logs().at(each.partition).replicas.contains(rejection.broker);
     });
 }
 
@@ -25,10 +25,10 @@ bool is_refused_by_new_topic(const state::Ledger& ledger, const state::WrittenBa
 void add_bumps_by_new_topic(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         if (each.first.partition != each.again.partition) continue;
-        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
-            if (!is_refused_by_new_topic(seen.ledger(), each.first, refusal)) continue;
+        for (const state::OutOfOrder& rejection : rejections_of(seen.ledger(), each)) {
+            if (!is_rejected_by_new_topic(seen.ledger(), each.first, rejection)) continue;
             add_epoch_bump(seen, each,
-                           {refusal.event,
+                           {rejection.event,
                             "the topic was deleted and created again, and its new log rejected a "
                             "sequence number of the producer"});
         }

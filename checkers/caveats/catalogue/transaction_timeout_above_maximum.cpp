@@ -1,6 +1,6 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 
 namespace assize::checkers {
 
@@ -8,7 +8,7 @@ namespace {
 
 void observe_transaction_timeout_above_maximum(Observation& seen) {
     for (const ProducerSetup& producer : seen.setup().producers) {
-        if (auto why = why_timeout_is_refused(producer, seen.run()))
+        if (auto why = why_timeout_is_rejected(producer, seen.run()))
             add_stuck_client(seen, producer.name, seen.after_healing(*why));
     }
 }
@@ -27,6 +27,6 @@ const Caveat kTransactionTimeoutAboveMaximum{
              .scenario = "transaction_timeout_above_maximum"},
     .explains = kStuckGroup,
     .observe = observe_transaction_timeout_above_maximum,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -23,7 +23,7 @@ std::optional<std::string> rival_of(const Observation& seen, const ProducerSetup
         const ProducerSetup* owner = seen.setup().producer(transactions.producer_name(each));
         if (!owner || owner->transactional_id != worker.transactional_id) continue;
         if (owner == &worker) {
-            uncommitted = each.is_told(state::Transaction::End::kCommit) ? nullptr : &each;
+            uncommitted = each.is_reported(state::Transaction::End::kCommit) ? nullptr : &each;
             if (!uncommitted) interruptions = 0;
         } else if (uncommitted && each.producer_epoch > uncommitted->producer_epoch) {
             uncommitted = nullptr;
@@ -62,6 +62,6 @@ const Caveat kTransactionalIdShared{
              .scenario = "transactional_id_shared"},
     .explains = kStuckGroup,
     .observe = observe_transactional_id_shared,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -30,6 +30,6 @@ const Caveat kUncleanLeaderElection{
          .scenario = "unclean_election_loses"},
     .explains = kOfLosses,
     .observe = observe_unclean_leader_election,
-    .needs_facts_of_nodes = false};
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

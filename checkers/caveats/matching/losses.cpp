@@ -23,11 +23,11 @@ using state::WrittenBatch;
 
 /// Returns a text such as ": broker-1 and broker-3 lost power, both in rack a". Returns an empty
 /// string if no fault destroyed records.
-std::string struck_in_words(const Loss& loss, const Observation& seen) {
+std::string affected_in_words(const Loss& loss, const Observation& seen) {
     std::map<std::string_view, std::vector<std::string>> by_fault;
     std::set<std::string> racks;
     for (const NodeSetup& node : seen.setup().nodes) {
-        if (std::ranges::count(loss.struck, node.id) == 0) continue;
+        if (std::ranges::count(loss.affected, node.id) == 0) continue;
         const ProcessHistory::Process& process = seen.processes().find(node.name);
         const bool was_wiped = process.wiped_at && *process.wiped_at < loss.elected_at;
         const bool lost_power = process.lost_power_at && *process.lost_power_at < loss.elected_at;
@@ -43,22 +43,22 @@ std::string struck_in_words(const Loss& loss, const Observation& seen) {
                             fmt::join(names.begin(), names.end() - 1, ", "),
                             names.size() > 1 ? " and " : "", names.back(), fault);
     }
-    if (loss.struck.size() > 1 && racks.size() == 1 && !racks.contains(""))
-        text += fmt::format(", {} in rack {}", loss.struck.size() == 2 ? "both" : "all",
+    if (loss.affected.size() > 1 && racks.size() == 1 && !racks.contains(""))
+        text += fmt::format(", {} in rack {}", loss.affected.size() == 2 ? "both" : "all",
                             *racks.begin());
     return text;
 }
 
 Cause cause_of(const Loss& loss, const Observation& seen) {
     Cause cause{loss.elected_at, loss.cause_in_words()};
-    if (loss.cause == Loss::Cause::kAllLost) cause.text += struck_in_words(loss, seen);
+    if (loss.cause == Loss::Cause::kAllLost) cause.text += affected_in_words(loss, seen);
     for (const sim::EventId each : loss.because) cause.event = std::min(cause.event, each);
     // A record that is missing below a former log start offset dates from its deletion. A
     // divergence that this deletion has hidden therefore begins there too.
     using enum UndetectedDivergence::Cause;
     if (loss.difference &&
         (loss.difference->cause == kDeletedEpoch || loss.difference->cause == kDeletedDivergence)) {
-        const state::Logs::Partition& log =
+        const state::WrittenBatches::Partition& log =
             seen.ledger().logs().at(seen.ledger().find_partition(loss.partition));
         if (const auto* deletion = log.deletion_of(loss.begin))
             cause.event = std::min(cause.event, deletion->event);
@@ -229,7 +229,7 @@ private:
             // passed these offsets never reads the new records, and so seems to be behind.
             const bool has_moved =
                 !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
-            if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
+            if (each.over != kNoEvent || (has_moved && !each.concerns_group())) continue;
             seen_.add({Anomaly::kConsumerBehind},
                       {.partition = loss_.partition,
                        .offsets = {loss_.begin, loss_.end},
@@ -307,7 +307,7 @@ private:
             }
             for (const state::CommitRequest& each : commits.requests) {
                 if (each.began > last_event_) continue;
-                if (!ledger_.sees_nodes() && !each.refused())
+                if (!ledger_.sees_nodes() && !each.rejected())
                     highest = std::max(highest, each.offset);
                 if (each.transaction == kNoNumber) continue;
                 const sim::EventId settled = settled_by(each.transaction, seen_.run());
@@ -348,7 +348,7 @@ private:
         }
         for (const FalseAcknowledgement& each : false_acknowledgements(seen_)) {
             const std::uint32_t transaction = ledger_.sends().at(each.send).transaction;
-            if (!each.is_of_other_producer || transaction == kNoNumber) continue;
+            if (!each.is_from_other_producer || transaction == kNoNumber) continue;
             const std::string& id = ledger_.word(ledger_.transactions().all()[transaction].id);
             if (seen_.run().state_partition_of(id) != loss_.partition) continue;
             add_false_acknowledgement(
@@ -458,10 +458,10 @@ void add_loss_from_outside(Observation& seen, Loss loss) {
     loss.difference = {UndetectedDivergence::Cause::kReusedEpoch, loss.begin, loss.end,
                        cause.event};
     add_loss(seen, loss, cause);
-    add_refusals_from_outside(seen, cause.text, [&](const state::OutOfOrder& refusal) {
-        const state::SentBatch& refused = sends.batches()[refusal.batch];
-        return refused.partition == partition && producers.contains(refused.producer) &&
-               refusal.broker == loss.leader && cause.event < refusal.event;
+    add_rejections_from_outside(seen, cause.text, [&](const state::OutOfOrder& rejection) {
+        const state::SentBatch& rejected = sends.batches()[rejection.batch];
+        return rejected.partition == partition && producers.contains(rejected.producer) &&
+               rejection.broker == loss.leader && cause.event < rejection.event;
     });
 }
 
@@ -506,9 +506,9 @@ void add_missing_tombstone(Observation& seen, state::SendRef send,
         seen.add({Anomaly::kTornTransaction}, scope_of_transaction(seen.ledger(), transaction),
                  cause);
     for (const Incident* each : seen.incidents()) {
-        const bool is_of_it =
+        const bool concerns_it =
             each->partition == location.partition && each->first == location.offset;
-        if (is_of_it && each->kind == CauseKind::kNotDelivered) seen.add(*each, cause);
+        if (concerns_it && each->kind == CauseKind::kNotDelivered) seen.add(*each, cause);
     }
 }
 

@@ -23,7 +23,7 @@ void add_lost_metadata(Observation& seen, const std::string& how) {
     // then get the same id.
     const Cause same_id{cause.event, "its producer got the id of another one, since " + cause.text};
     for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
-        if (each.is_of_other_producer) add_false_acknowledgement(seen, each.send, same_id);
+        if (each.is_from_other_producer) add_false_acknowledgement(seen, each.send, same_id);
     }
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         if (is_id_shared(seen.ledger(), each.first.producer_id)) seen.add(each.duplicate, same_id);

@@ -8,7 +8,7 @@ namespace assize::checkers {
 void Observation::observe(const Caveat& caveat) {
     using enum CaveatRelease;
     if (caveat.release == (setup().has_zookeeper() ? kWithKraft : kWithZooKeeper)) return;
-    if (caveat.needs_facts_of_nodes && !setup().sees_nodes) return;
+    if (caveat.needs_node_events && !setup().sees_nodes) return;
     caveat_ = &caveat;
     if (caveat.may_be_unscoped || wants(caveat.explains)) caveat.observe(*this);
 }

@@ -37,7 +37,7 @@ struct Caveat {
     CaveatRelease release = CaveatRelease::kBoth;
     /// True if the caveat needs to see the internal events of nodes. This includes a caveat that
     /// draws a conclusion from the absence of such an event.
-    bool needs_facts_of_nodes = true;
+    bool needs_node_events = true;
 };
 
 // Anomalies that many causes have in common.

@@ -38,7 +38,7 @@ std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
     return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
 }
 
-std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
+std::optional<sim::EventId> stale_response_before(const Observation& seen, const Reset& reset) {
     const state::ReadSpan& read_span = *reset.read_span;
     const auto host =
         seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
@@ -59,9 +59,10 @@ const state::CommittedOffset* setback_of(const Incident& incident, const state::
     return nullptr;
 }
 
-const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run) {
+const state::WrittenBatches::Deletion* deletion_before_reset(const Incident& incident,
+                                                             const RunState& run) {
     const state::Ledger& ledger = run.ledger();
-    const state::Logs::Partition& log = ledger.logs().at(incident.partition);
+    const state::WrittenBatches::Partition& log = ledger.logs().at(incident.partition);
     if (incident.position_by != model::PositionReason::kReset) return nullptr;
     const auto* deletion = log.deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;

@@ -24,7 +24,7 @@ std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& 
 std::int64_t position_before(const state::ReadSpan& span, std::size_t turn);
 
 /// Returns the response from a former leader that caused the reset, or std::nullopt.
-std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset);
+std::optional<sim::EventId> stale_response_before(const Observation& seen, const Reset& reset);
 
 /// Returns the commit that moved the group's offset back before records were repeated, or null.
 /// Later commits continue from the lower offset, so each owner of the partition repeats records
@@ -33,7 +33,8 @@ const state::CommittedOffset* setback_of(const Incident& incident, const state::
 
 /// Returns the deletion that removed the incident's records and so made the consumer reset its
 /// position. Returns null if there is no such deletion, or if the records were deleted too early.
-const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run);
+const state::WrittenBatches::Deletion* deletion_before_reset(const Incident& incident,
+                                                             const RunState& run);
 
 /// Returns true if the consumer of a read span has auto.offset.reset=latest. `read_span` may be
 /// null.

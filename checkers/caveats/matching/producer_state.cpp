@@ -22,7 +22,7 @@ using state::WrittenBatch;
 /// batch made the log reject the producer's earlier batches until the truncation.
 std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
                                     const WrittenBatch& batch) {
-    const state::Logs& logs = ledger.logs();
+    const state::WrittenBatches& logs = ledger.logs();
     const WrittenBatch* last = nullptr;
     for (const WrittenBatch& each : own) {
         const bool is_in_log = (each.survives && !logs.was_elected_without(batch, each)) ||
@@ -57,16 +57,16 @@ sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& li
     return kNoEvent;
 }
 
-/// Returns the event in which a log accepted a later batch before `refused` because of `reason`.
-sim::EventId overtaking_of(const Ledger& ledger, const state::SentBatch& refused, NoState reason) {
+/// Returns the event in which a log accepted a later batch before `rejected` because of `reason`.
+sim::EventId overtaking_of(const Ledger& ledger, const state::SentBatch& rejected, NoState reason) {
     std::vector<WrittenBatch> own;
     for (const WrittenBatch& each : ledger.logs().written()) {
-        if (each.partition == refused.partition && each.producer_id == refused.producer_id)
+        if (each.partition == rejected.partition && each.producer_id == rejected.producer_id)
             own.push_back(each);
     }
     for (const WrittenBatch& each : own) {
-        const bool is_later = each.producer_epoch == refused.producer_epoch &&
-                              each.base_sequence > refused.base_sequence;
+        const bool is_later = each.producer_epoch == rejected.producer_epoch &&
+                              each.base_sequence > rejected.base_sequence;
         if (is_later && why_no_state(ledger, own, each) == reason) return each.written;
     }
     return kNoEvent;
@@ -145,9 +145,9 @@ void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Caus
              {why.event, why.text + ", so the producer sent the record again in a new epoch"});
 }
 
-std::vector<state::OutOfOrder> refusals_of(const Ledger& ledger, const RepeatedBatch& repeated) {
-    std::vector<state::OutOfOrder> refusals;
-    if (repeated.first.sent == kNoNumber) return refusals;
+std::vector<state::OutOfOrder> rejections_of(const Ledger& ledger, const RepeatedBatch& repeated) {
+    std::vector<state::OutOfOrder> rejections;
+    if (repeated.first.sent == kNoNumber) return rejections;
     const auto& sent = ledger.sends().batches();
     const state::SentBatch& own = sent[repeated.first.sent];
     for (const state::OutOfOrder& each : ledger.sends().out_of_order()) {
@@ -155,9 +155,9 @@ std::vector<state::OutOfOrder> refusals_of(const Ledger& ledger, const RepeatedB
             own.first_sent < each.event && each.event < repeated.again.written;
         const bool is_same = sent[each.batch].producer == own.producer &&
                              sent[each.batch].partition == own.partition;
-        if (is_meanwhile && is_same) refusals.push_back(each);
+        if (is_meanwhile && is_same) rejections.push_back(each);
     }
-    return refusals;
+    return rejections;
 }
 
 std::vector<WrittenBatch> batches_like(const Ledger& ledger, const WrittenBatch& like) {
@@ -191,23 +191,23 @@ bool is_id_shared(const Ledger& ledger, std::int64_t producer_id) {
     return users.size() > 1;
 }
 
-void add_expired_batch(Observation& seen, const state::SentBatch& refused, const Cause& cause) {
+void add_expired_batch(Observation& seen, const state::SentBatch& rejected, const Cause& cause) {
     const Ledger& ledger = seen.ledger();
     sim::EventId until = cause.event;
-    for (const state::Send& send : ledger.sends().of(refused.producer)) {
+    for (const state::Send& send : ledger.sends().of(rejected.producer)) {
         if (send.has_ended && send.invoked < cause.event) until = std::max(until, send.ended);
     }
     seen.add({Anomaly::kLateSend},
-             {.partition = ledger.partition_name(refused.partition),
-              .client = ledger.sends().producer_name(refused.producer)},
+             {.partition = ledger.partition_name(rejected.partition),
+              .client = ledger.sends().producer_name(rejected.producer)},
              cause, until);
 }
 
-void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::string& text) {
+void add_rejected_retries(Observation& seen, RejectionTest has_cause, const std::string& text) {
     const Ledger& ledger = seen.ledger();
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        for (const state::OutOfOrder& refusal : refusals_of(ledger, each)) {
-            if (has_cause(ledger, refusal)) add_epoch_bump(seen, each, {refusal.event, text});
+        for (const state::OutOfOrder& rejection : rejections_of(ledger, each)) {
+            if (has_cause(ledger, rejection)) add_epoch_bump(seen, each, {rejection.event, text});
         }
     }
     if (!seen.wants({Anomaly::kLateSend})) return;
@@ -228,7 +228,7 @@ const state::SentBatch* renumbered_batch_of(const Observation& seen, const Dupli
     return is_same ? nullptr : batch;
 }
 
-LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& refusal,
+LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& rejection,
                            sim::EventId until) {
     const state::Sends& sends = seen.ledger().sends();
     const auto lowest_offset = [&](const state::SentBatch& batch) {
@@ -239,13 +239,13 @@ LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& ref
         });
         return lowest;
     };
-    const state::SentBatch& refused = sends.batches()[refusal.batch];
+    const state::SentBatch& rejected = sends.batches()[rejection.batch];
     const auto& attempts = seen.trackers().outside.attempts;
-    const OutsideView::Attempt& own = attempts.at(refused.first_sent);
-    const std::int64_t offset = lowest_offset(refused);
+    const OutsideView::Attempt& own = attempts.at(rejected.first_sent);
+    const std::int64_t offset = lowest_offset(rejected);
     LaterBatches later;
     for (const state::SentBatch& each : sends.batches()) {
-        if (each.partition != refused.partition || each.first_sent > until) continue;
+        if (each.partition != rejected.partition || each.first_sent > until) continue;
         const OutsideView::Attempt& first = attempts.at(each.first_sent);
         if (first.producer_id != own.producer_id || first.epoch != own.epoch ||
             first.sequence <= own.sequence)
@@ -256,24 +256,24 @@ LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& ref
     return later;
 }
 
-void add_refusals_from_outside(Observation& seen, const std::string& text,
-                               const std::function<bool(const state::OutOfOrder&)>& has_cause) {
+void add_rejections_from_outside(Observation& seen, const std::string& text,
+                                 const std::function<bool(const state::OutOfOrder&)>& has_cause) {
     if (seen.setup().sees_nodes || (seen.duplicates().empty() && seen.reorderings().empty()))
         return;
     const state::Sends& sends = seen.ledger().sends();
-    for (const state::OutOfOrder& refusal : sends.out_of_order()) {
-        if (!has_cause(refusal)) continue;
-        const state::SentBatch& refused = sends.batches()[refusal.batch];
+    for (const state::OutOfOrder& rejection : sends.out_of_order()) {
+        if (!has_cause(rejection)) continue;
+        const state::SentBatch& rejected = sends.batches()[rejection.batch];
         for (const Duplicate& each : seen.duplicates()) {
             const state::SentBatch* batch = renumbered_batch_of(seen, each);
-            if (batch && batch->producer == refused.producer &&
-                batch->partition == refused.partition && batch->first_sent < refusal.event &&
-                refusal.event < batch->last_sent)
-                seen.add(each, {refusal.event,
+            if (batch && batch->producer == rejected.producer &&
+                batch->partition == rejected.partition && batch->first_sent < rejection.event &&
+                rejection.event < batch->last_sent)
+                seen.add(each, {rejection.event,
                                 text + ", so the producer sent the record again in a new epoch"});
         }
         for (const Reordering& each : seen.reorderings()) {
-            if (sends.batch_of(each.earlier) == &refused) seen.add(each, {refusal.event, text});
+            if (sends.batch_of(each.earlier) == &rejected) seen.add(each, {rejection.event, text});
         }
     }
 }
@@ -283,11 +283,11 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text) 
     std::set<std::uint32_t> explained;
     for (const state::OutOfOrder& each : ledger.sends().out_of_order()) {
         if (!seen.wants({Anomaly::kLateSend}) || explained.contains(each.batch)) continue;
-        const state::SentBatch& refused = ledger.sends().batches()[each.batch];
-        const sim::EventId overtook = overtaking_of(ledger, refused, reason);
+        const state::SentBatch& rejected = ledger.sends().batches()[each.batch];
+        const sim::EventId overtook = overtaking_of(ledger, rejected, reason);
         if (overtook == kNoEvent || overtook > each.event) continue;
         explained.insert(each.batch);
-        add_expired_batch(seen, refused, {overtook, text});
+        add_expired_batch(seen, rejected, {overtook, text});
     }
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const sim::EventId overtook = overtaking_in_epoch_of(ledger, each.first, reason);

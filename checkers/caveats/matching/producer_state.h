@@ -44,8 +44,8 @@ void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Caus
 /// the rejections for the same producer and partition, between the first send of the batch and its
 /// second append. The period starts at the first send, and not at the first append, because a
 /// paused leader may append late.
-std::vector<state::OutOfOrder> refusals_of(const state::Ledger& ledger,
-                                           const RepeatedBatch& repeated);
+std::vector<state::OutOfOrder> rejections_of(const state::Ledger& ledger,
+                                             const RepeatedBatch& repeated);
 /// Returns the batches that have the same partition and producer id as `like`.
 std::vector<state::WrittenBatch> batches_like(const state::Ledger& ledger,
                                               const state::WrittenBatch& like);
@@ -60,17 +60,17 @@ bool is_id_shared(const state::Ledger& ledger, std::int64_t producer_id);
 /// accepted higher sequence numbers. A later batch was acknowledged, so the producer does not bump
 /// its epoch, and retries until delivery.timeout.ms has passed.
 /// Source: TransactionManager.canRetry.
-void add_expired_batch(Observation& seen, const state::SentBatch& refused, const Cause& cause);
+void add_expired_batch(Observation& seen, const state::SentBatch& rejected, const Cause& cause);
 
-using RefusalTest = bool (*)(const state::Ledger&, const state::OutOfOrder&);
+using RejectionTest = bool (*)(const state::Ledger&, const state::OutOfOrder&);
 /// Explains the effects of the rejections for which `has_cause` is true. The producer resends all
 /// its unacknowledged batches in a new epoch, or it retries until the rejected batch expires.
-void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::string& text);
+void add_rejected_retries(Observation& seen, RejectionTest has_cause, const std::string& text);
 
 /// Like add_rejected_retries(), if the logs of the nodes are not visible. The producer's own events
 /// show which batches it sent again in a new epoch. Does nothing if the logs are visible.
-void add_refusals_from_outside(Observation& seen, const std::string& text,
-                               const std::function<bool(const state::OutOfOrder&)>& has_cause);
+void add_rejections_from_outside(Observation& seen, const std::string& text,
+                                 const std::function<bool(const state::OutOfOrder&)>& has_cause);
 /// Returns the batch of a duplicate if the producer sent it in two epochs, and otherwise null.
 /// Requires: The logs of the nodes are not visible. This also applies to the next function.
 const state::SentBatch* renumbered_batch_of(const Observation& seen, const Duplicate& duplicate);
@@ -80,7 +80,7 @@ struct LaterBatches {
     bool is_overtaken = false;  // True if the log has one of them before the rejected batch.
 };
 /// Counts only the batches that were first sent before `until`.
-LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& refusal,
+LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& rejection,
                            sim::EventId until);
 
 /// The reason why a log had no state for a producer, and therefore accepted any sequence number.
@@ -103,7 +103,7 @@ struct FalseAcknowledgement {
     /// A send of the batch that the broker mistook for the original. `original.known()` is false if
     /// the log has no send at the acknowledged offset.
     state::SendRef original;
-    bool is_of_other_producer;
+    bool is_from_other_producer;
 };
 /// Returns the acknowledged sends that no leader wrote at the reported offset.
 std::vector<FalseAcknowledgement> false_acknowledgements(const Observation& seen);

@@ -18,7 +18,7 @@ void add_unowned(Observation& seen, const ConsumerSetup& member, const Cause& ca
         if (std::ranges::count(member.topics, topic_of(partition)) == 0) continue;
         const state::ReadSpan* last = nullptr;
         for (const state::ReadSpan& each : seen.ledger().read_spans().all()) {
-            if (each.is_of_group() && seen.ledger().group_name(each.group) == group &&
+            if (each.concerns_group() && seen.ledger().group_name(each.group) == group &&
                 seen.ledger().partition_name(each.partition) == partition &&
                 (!last || last->over != state::kNoEvent))
                 last = &each;
@@ -82,8 +82,8 @@ void add_impaired(Observation& seen, const std::string& partition, const Cause& 
     if (state && std::ssize(state->isr) < state->min_isr) add_unwritable(seen, partition, cause);
 }
 
-void add_refused_replica(Observation& seen, const std::string& partition, std::int32_t broker,
-                         const Cause& cause) {
+void add_rejected_replica(Observation& seen, const std::string& partition, std::int32_t broker,
+                          const Cause& cause) {
     add_impaired(seen, partition, cause);
     const LossOracle::PartitionState* state = seen.losses().in_force(partition);
     if (!state || state->leader != broker) return;
@@ -139,7 +139,7 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
     const auto host = seen.processes().find(consumer.name).host;
     const bool is_worker = seen.setup().producer(consumer.name) != nullptr;
     if (!final_check ||
-        seen.trackers().metadata_answers.has_answered_since(host, is_worker, *final_check)) {
+        seen.trackers().metadata_responses.has_responded_since(host, is_worker, *final_check)) {
         return down;
     }
     for (const NodeSetup& node : seen.setup().nodes) {
@@ -155,13 +155,13 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
     const ProcessHistory::Process& process = seen.processes().find(producer.name);
     // Any Metadata response counts, because we cannot tell which client of a worker received it.
     if (!healed ||
-        seen.trackers().metadata_answers.has_answered_since(process.host, false, *healed)) {
+        seen.trackers().metadata_responses.has_responded_since(process.host, false, *healed)) {
         return down;
     }
     for (const NodeSetup& node : seen.setup().nodes) {
         if (!node.is_broker || seen.run().is_running(node.id)) continue;
-        const auto refused = process.refused_by.find(seen.processes().find(node.name).host);
-        if (refused != process.refused_by.end() && refused->second > *healed)
+        const auto rejected = process.rejected_by.find(seen.processes().find(node.name).host);
+        if (rejected != process.rejected_by.end() && rejected->second > *healed)
             down.push_back(node.name);
     }
     return down;

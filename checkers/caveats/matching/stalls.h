@@ -35,8 +35,8 @@ void add_unwritable(Observation& seen, const std::string& partition, const Cause
 /// Explains why a partition has no leader, or why running replicas stay out of its ISR.
 void add_impaired(Observation& seen, const std::string& partition, const Cause& cause);
 /// Explains why a broker becomes neither the leader nor a follower of a partition.
-void add_refused_replica(Observation& seen, const std::string& partition, std::int32_t broker,
-                         const Cause& cause);
+void add_rejected_replica(Observation& seen, const std::string& partition, std::int32_t broker,
+                          const Cause& cause);
 /// Explains why a node does not serve requests, and why its replicas are not in sync.
 void add_stuck_node(Observation& seen, const std::string& node, const Cause& cause);
 

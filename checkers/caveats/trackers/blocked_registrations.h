@@ -7,8 +7,8 @@
 #include <string>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 

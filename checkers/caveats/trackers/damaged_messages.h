@@ -8,8 +8,8 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
-#include "sim/network/facts.h"
+#include "model/events.h"
+#include "sim/network/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

@@ -59,13 +59,13 @@ void ForgottenRecords::note_uncommitted(const Known& known) {
 }
 
 void ForgottenRecords::note_early_markers(const Known& known,
-                                          const model::TransactionMarkersSent& fact,
+                                          const model::TransactionMarkersSent& event,
                                           sim::EventId now) {
     const auto is_decision = [&](const Step& step) {
-        return step.is_decision_of(fact) && step.coordinator_epoch <= fact.coordinator_epoch;
+        return step.is_decision_of(event) && step.coordinator_epoch <= event.coordinator_epoch;
     };
     const auto [step, is_present] = known.steps.find(is_decision);
-    if (!step || step->decided_in == fact.coordinator_epoch) return;
+    if (!step || step->decided_in == event.coordinator_epoch) return;
     if (is_present && step->written_at < coordinators_.committed_end(known.log)) return;
     add({.kind = UncommittedRecord::Kind::kDecision,
          .id = known.id,
@@ -81,12 +81,12 @@ void ForgottenRecords::add(UncommittedRecord record) {
     if (!is_known) records_.push_back(std::move(record));
 }
 
-void ForgottenRecords::on(const model::TransactionVerified& fact, sim::EventId event,
+void ForgottenRecords::on(const model::TransactionVerified& payload, sim::EventId event,
                           Latest latest) {
-    if (!fact.error.empty()) return;
+    if (!payload.error.empty()) return;
     const auto is_confirmed_now = [&](const UncommittedRecord& each) {
-        return !each.used && each.id == fact.transactional_id &&
-               each.producer_epoch == fact.producer_epoch && each.partition == fact.partition;
+        return !each.used && each.id == payload.transactional_id &&
+               each.producer_epoch == payload.producer_epoch && each.partition == payload.partition;
     };
     // If the partition has been added to the transaction again, drop the forgotten addition.
     std::erase_if(records_, [&](const UncommittedRecord& each) {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checkers/invariants/transaction/transaction_checker.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -54,7 +54,7 @@ public:
     /// Handles a coordinator's confirmation that a partition is part of a transaction. `latest`
     /// says whether the latest coordinator also has the partition in the transaction. With
     /// kLacksIt, we assume that a former coordinator sent the confirmation.
-    void on(const model::TransactionVerified& fact, sim::EventId event, Latest latest);
+    void on(const model::TransactionVerified& payload, sim::EventId event, Latest latest);
     /// Called when a coordinator has loaded a log in which a record is missing or overwritten.
     /// `written` is the event that wrote the record.
     void on_absent(sim::EventId written, sim::EventId loaded);
@@ -67,7 +67,7 @@ private:
     using Step = TransactionChecker::Step;
 
     void note_uncommitted(const Known& known);
-    void note_early_markers(const Known& known, const model::TransactionMarkersSent& fact,
+    void note_early_markers(const Known& known, const model::TransactionMarkersSent& event,
                             sim::EventId now);
 
     const TransactionChecker& coordinators_;

@@ -7,15 +7,16 @@ namespace assize::checkers {
 void InventedErrors::on_event(const Events& event) {
     if (!event.emitter) return;
     const sim::ProcessId process = event.emitter->process;
-    if (const auto* fact = event.as<model::AnswerInvented>(); fact && fact->correlation_id) {
-        unsent_[{process, fact->peer, *fact->correlation_id}].push_back(
-            {.api = std::string(fact->api),
-             .error = std::string(fact->error),
-             .is_retriable = fact->is_retriable,
-             .replaced = std::string(fact->replaced.value_or("")),
-             .partition = fact->partition.value_or(""),
-             .group = fact->group.value_or(""),
-             .transactional_id = fact->transactional_id.value_or(""),
+    if (const auto* payload = event.as<model::ResponseInvented>();
+        payload && payload->correlation_id) {
+        unsent_[{process, payload->peer, *payload->correlation_id}].push_back(
+            {.api = std::string(payload->api),
+             .error = std::string(payload->error),
+             .is_retriable = payload->is_retriable,
+             .replaced = std::string(payload->replaced.value_or("")),
+             .partition = payload->partition.value_or(""),
+             .group = payload->group.value_or(""),
+             .transactional_id = payload->transactional_id.value_or(""),
              .broker = std::string(trace_.name(process)),
              .invented = event.id});
     }
@@ -28,10 +29,10 @@ void InventedErrors::on_event(const Events& event) {
     if (!event.as<model::MessageReceived>()) return;
     auto response = under_way_.extract(*event.about.message);
     if (!response) return;
-    for (Answer& answer : response.mapped()) {
-        answer.client = trace_.name(process);
-        answer.received = event.id;
-        all_.push_back(std::move(answer));
+    for (Response& reply : response.mapped()) {
+        reply.client = trace_.name(process);
+        reply.received = event.id;
+        all_.push_back(std::move(reply));
     }
 }
 

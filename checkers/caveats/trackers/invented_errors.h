@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -15,14 +15,14 @@ namespace assize::checkers {
 /// Tracks the errors that faults injected into responses and that clients received.
 class InventedErrors {
 public:
-    using Events = EventOf<model::AnswerInvented, model::MessageSent, model::MessageReceived>;
+    using Events = EventOf<model::ResponseInvented, model::MessageSent, model::MessageReceived>;
 
     /// Requires: The trace outlives this object.
     explicit InventedErrors(const sim::Trace& trace) : trace_(trace) {}
 
-    /// An injected error (see model::AnswerInvented). An empty string means that a field is not
+    /// An injected error (see model::ResponseInvented). An empty string means that a field is not
     /// set.
-    struct Answer {
+    struct Response {
         std::string api;
         std::string error;
         bool is_retriable;
@@ -40,16 +40,16 @@ public:
     void on_event(const Events& event);
 
     /// Returns the errors in the order in which clients received them.
-    const std::vector<Answer>& all() const { return all_; }
+    const std::vector<Response>& all() const { return all_; }
 
 private:
     /// Identifies a request by the broker's process, the client's host and the correlation id.
     using Call = std::tuple<sim::ProcessId, sim::HostId, std::int32_t>;
 
     const sim::Trace& trace_;
-    std::map<Call, std::vector<Answer>> unsent_;
-    std::map<sim::MessageId, std::vector<Answer>> under_way_;
-    std::vector<Answer> all_;
+    std::map<Call, std::vector<Response>> unsent_;
+    std::map<sim::MessageId, std::vector<Response>> under_way_;
+    std::vector<Response> all_;
 };
 
 }  // namespace assize::checkers

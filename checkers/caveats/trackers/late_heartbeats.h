@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 

@@ -23,24 +23,24 @@ void LateMarkers::on_event(const Events& event) {
     }
 }
 
-void LateMarkers::on(const model::TransactionMarkersSent& fact, sim::EventId event) {
-    std::vector<Marker>& markers = unserved_[fact.producer_id];
-    for (const std::string& partition : names_in(fact.partitions)) {
+void LateMarkers::on(const model::TransactionMarkersSent& payload, sim::EventId event) {
+    std::vector<Marker>& markers = unserved_[payload.producer_id];
+    for (const std::string& partition : names_in(payload.partitions)) {
         for (Marker& each : markers) {
             if (each.retried.value() == 0 && each.partition == partition) each.retried = event;
         }
-        markers.push_back({std::string(fact.transactional_id), partition, fact.broker,
-                           fact.producer_epoch, fact.commit, event});
+        markers.push_back({std::string(payload.transactional_id), partition, payload.broker,
+                           payload.producer_epoch, payload.commit, event});
     }
 }
 
-void LateMarkers::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
+void LateMarkers::on(const model::TxnMarkerAppended& payload, const sim::Event& event) {
     const auto partition = partition_of(event);
     if (!partition) return;
-    std::vector<Marker>& markers = unserved_[fact.producer_id];
+    std::vector<Marker>& markers = unserved_[payload.producer_id];
     const auto asked = std::find_if(markers.rbegin(), markers.rend(), [&](const Marker& each) {
-        return each.broker == fact.broker && each.producer_epoch == fact.producer_epoch &&
-               each.commit == fact.commit && each.partition == trace_.name(*partition);
+        return each.broker == payload.broker && each.producer_epoch == payload.producer_epoch &&
+               each.commit == payload.commit && each.partition == trace_.name(*partition);
     });
     if (asked == markers.rend()) return;
     asked->appended = event.id;

@@ -7,7 +7,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -44,8 +44,8 @@ public:
     const std::vector<Marker>& all() const { return late_; }
 
 private:
-    void on(const model::TransactionMarkersSent& fact, sim::EventId event);
-    void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
+    void on(const model::TransactionMarkersSent& payload, sim::EventId event);
+    void on(const model::TxnMarkerAppended& payload, const sim::Event& event);
 
     const sim::Trace& trace_;
     const TransactionChecker& coordinators_;

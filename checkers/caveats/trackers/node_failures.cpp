@@ -19,7 +19,7 @@ void NodeFailures::on_event(const Events& event) {
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         node().has_log_twice = failed->has_duplicate_logs;
-        node().has_metadata_failed |= failed->is_of_metadata;
+        node().has_metadata_failed |= failed->concerns_metadata;
     } else if (event.as<model::BrokerFencingLearned>() ||
                event.as<model::ControlRequestHandled>()) {
         node().had_log_twice = false;
@@ -33,7 +33,7 @@ void NodeFailures::on_event(const Events& event) {
     } else if (const auto* stopped = event.as<model::FetcherStopped>()) {
         const auto partition = partition_of(event);
         if (!partition || stopped->reason != "OFFSET_OUT_OF_RANGE") return;
-        refusals_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
+        rejections_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
     } else if (event.as<sim::ProcessStarted>()) {
         node() = {.had_log_twice = node().has_log_twice,
                   .last_failed_directory =

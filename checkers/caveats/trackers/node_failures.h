@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 
@@ -56,13 +56,13 @@ public:
     bool is_replaced(const model::BrokerRegistered& own) const;
     /// Returns, for each partition, the last leader epoch in which a follower rejected a fetched
     /// batch because the batch started below the follower's log end offset.
-    const std::map<std::string, std::int32_t>& refusals() const { return refusals_; }
+    const std::map<std::string, std::int32_t>& rejections() const { return rejections_; }
 
 private:
     const sim::Trace& trace_;
     std::map<std::string, Node> nodes_;
     std::vector<model::BrokerRegistrationAccepted> accepted_;
-    std::map<std::string, std::int32_t> refusals_;  // By partition.
+    std::map<std::string, std::int32_t> rejections_;  // By partition.
 };
 
 }  // namespace assize::checkers

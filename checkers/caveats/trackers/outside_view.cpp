@@ -84,7 +84,7 @@ void OutsideView::on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId ev
         for (auto& [name, partition] : partitions) {
             const TopicSetup* topic = run_.setup().topic_at(node.id, topic_of(name));
             if (is_wiped || !topic || topic->flush_messages != 1)
-                partition.struck.insert_or_assign(node.id, event);
+                partition.affected.insert_or_assign(node.id, event);
         }
     }
 }
@@ -92,37 +92,39 @@ void OutsideView::on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId ev
 /// Notes a loss if the leader runs again after a fault, and Kafka had no better replica to elect.
 void OutsideView::note_leader(const std::string& name, Partition& partition, sim::EventId event) {
     const std::int32_t leader = partition.state.leader.value_or(-1);
-    if (!partition.struck.contains(leader) || !run_.is_running(leader)) return;
-    const sim::EventId fault = partition.struck.at(leader);
-    const bool is_all = std::ranges::all_of(
-        partition.eligible, [&](std::int32_t broker) { return partition.struck.contains(broker); });
+    if (!partition.affected.contains(leader) || !run_.is_running(leader)) return;
+    const sim::EventId fault = partition.affected.at(leader);
+    const bool is_all = std::ranges::all_of(partition.eligible, [&](std::int32_t broker) {
+        return partition.affected.contains(broker);
+    });
     if (!is_all && !(run_.setup().has_zookeeper() && fault < controller_changed_)) return;
     const auto cause = is_all ? Loss::Cause::kAllLost : Loss::Cause::kUnnoticedRestart;
     losses.push_back({name, 0, 0, leader, partition.state.leader_epoch, event, cause, {fault}});
-    partition.struck.erase(leader);
+    partition.affected.erase(leader);
 }
 
-void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId event) {
-    const std::string name = label_in(fact);
+void OutsideView::on_partition(const model::PartitionChanged& payload, sim::EventId event) {
+    const std::string name = label_in(payload);
     const LossOracle::PartitionState* now = run_.losses().in_force(name);
     if (!now) return;
     Partition& partition = partitions[name];
     const LossOracle::PartitionState before = std::exchange(partition.state, *now);
-    const std::int32_t leader = fact.leader.value_or(-1);
+    const std::int32_t leader = payload.leader.value_or(-1);
     if (partition.left_behind.contains(leader))
-        losses.push_back({name, 0, 0, leader, fact.leader_epoch, event, Loss::Cause::kStaleMinIsr});
+        losses.push_back(
+            {name, 0, 0, leader, payload.leader_epoch, event, Loss::Cause::kStaleMinIsr});
     note_leader(name, partition, event);
     for (const std::int32_t broker : now->isr) {
         const bool is_back =
-            !before.isr.contains(broker) || (broker == leader && fact.leader_elected);
-        if (is_back && run_.is_running(broker)) partition.struck.erase(broker);
+            !before.isr.contains(broker) || (broker == leader && payload.leader_elected);
+        if (is_back && run_.is_running(broker)) partition.affected.erase(broker);
     }
     std::erase_if(partition.left_behind, [&](std::int32_t id) { return !now->elr.contains(id); });
     // The ELR has members only while the ISR is too small for the controller. If the ISR is large
     // enough for the original setting, then the setting has been raised.
-    const TopicSetup* topic = run_.setup().topic_at(leader, fact.topic);
-    if (topic && std::ssize(now->isr) >= topic->min_insync_replicas && leader != fact.controller &&
-        uninformed_.contains(run_.setup().node_name(leader)))
+    const TopicSetup* topic = run_.setup().topic_at(leader, payload.topic);
+    if (topic && std::ssize(now->isr) >= topic->min_insync_replicas &&
+        leader != payload.controller && uninformed_.contains(run_.setup().node_name(leader)))
         partition.left_behind.insert(now->elr.begin(), now->elr.end());
     // The controller's ELR is not trusted. A replica stays eligible while the ISR is too small to
     // commit, unless the replica has crashed (KIP-966).

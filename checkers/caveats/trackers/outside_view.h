@@ -49,7 +49,7 @@ public:
         /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
         std::set<std::int32_t> eligible;
         /// The last power loss or wipe of each replica that has not caught up or led since.
-        std::map<std::int32_t, sim::EventId> struck;
+        std::map<std::int32_t, sim::EventId> affected;
         /// The replicas that entered the ELR while the leader had an old min.insync.replicas.
         std::set<std::int32_t> left_behind;
     };
@@ -72,7 +72,7 @@ public:
 
 private:
     void on_message(const Events& event, const std::string& process);
-    void on_partition(const model::PartitionChanged& fact, sim::EventId event);
+    void on_partition(const model::PartitionChanged& payload, sim::EventId event);
     void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
     void note_leader(const std::string& name, Partition& partition, sim::EventId event);
 

@@ -6,11 +6,11 @@
 
 namespace assize::checkers {
 
-bool RecreatedReplicas::is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const {
+bool RecreatedReplicas::is_reassigned_during_deletion(const model::LeaderAndIsrSent& event) const {
     const auto& topics = run_.white_box().zookeeper()->znodes().topics();
-    const auto topic = topics.find(fact.topic);
+    const auto topic = topics.find(event.topic);
     if (topic == topics.end() || !topic->second.deleted_at) return false;
-    const auto partition = topic->second.partitions.find(fact.partition);
+    const auto partition = topic->second.partitions.find(event.partition);
     return partition != topic->second.partitions.end() &&
            !(partition->second.adding.empty() && partition->second.removing.empty());
 }
@@ -55,13 +55,13 @@ bool RecreatedReplicas::has_served(std::int32_t broker, const std::string& clien
     return process && host && served_.contains({*process, *host});
 }
 
-void RecreatedReplicas::note_deletion(const model::StopReplicaHandled& fact) {
+void RecreatedReplicas::note_deletion(const model::StopReplicaHandled& event) {
     const auto& topics = run_.white_box().zookeeper()->znodes().topics();
-    const auto topic = topics.find(fact.topic);
+    const auto topic = topics.find(event.topic);
     if (topic == topics.end() || !topic->second.deleted_at) return;
-    const auto partition = topic->second.partitions.find(fact.partition);
+    const auto partition = topic->second.partitions.find(event.partition);
     if (partition == topic->second.partitions.end()) return;
-    const std::string label = label_in(fact);
+    const std::string label = label_in(event);
     for (auto& [key, held] : held_) {
         if (key.first == label && held.topic_id == partition->second.topic_id &&
             std::ranges::count(partition->second.replicas, key.second) == 0)
@@ -69,10 +69,10 @@ void RecreatedReplicas::note_deletion(const model::StopReplicaHandled& fact) {
     }
 }
 
-void RecreatedReplicas::note_refusal(const Key& key, std::int32_t controller_epoch,
-                                     sim::EventId event) {
+void RecreatedReplicas::note_rejection(const Key& key, std::int32_t controller_epoch,
+                                       sim::EventId event) {
     const auto found = replicas_.find(key);
-    if (found != replicas_.end() && !found->second.refused_at) found->second.refused_at = event;
+    if (found != replicas_.end() && !found->second.rejected_at) found->second.rejected_at = event;
     const auto held = held_.find(key);
     if (held == held_.end() || !held->second.left_out_at) return;
     if (could_miss_removal(key.second, held->second, controller_epoch))
@@ -80,9 +80,9 @@ void RecreatedReplicas::note_refusal(const Key& key, std::int32_t controller_epo
 }
 
 void RecreatedReplicas::on_event(const Events& event) {
-    const auto key_of = [](const auto& fact) { return Key(label_in(fact), fact.broker); };
-    const auto held_after = [&](const auto& fact) {
-        return Held{fact.topic_id, fact.controller_epoch, registration_of(fact.broker)};
+    const auto key_of = [](const auto& payload) { return Key(label_in(payload), payload.broker); };
+    const auto held_after = [&](const auto& payload) {
+        return Held{payload.topic_id, payload.controller_epoch, registration_of(payload.broker)};
     };
     if (const auto* message = event.as<model::MessageSent>()) {
         if (run_.healing().ended && event.emitter &&
@@ -102,7 +102,7 @@ void RecreatedReplicas::on_event(const Events& event) {
         note_deletion(*stopped);
     } else if (const auto& handled = *event.as<model::LeaderAndIsrHandled>();
                handled.error == "INCONSISTENT_TOPIC_ID") {
-        note_refusal(key_of(handled), handled.controller_epoch, event.id);
+        note_rejection(key_of(handled), handled.controller_epoch, event.id);
     } else if (handled.error == "NONE") {
         const Key key = key_of(handled);
         held_.insert_or_assign(key, held_after(handled));

@@ -9,7 +9,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -28,7 +28,7 @@ public:
         /// The event that created the replica again, or the deletion that left the replica out.
         sim::EventId since;
         /// The first time that the broker rejected the partition of a new topic with the same name.
-        std::optional<sim::EventId> refused_at = std::nullopt;
+        std::optional<sim::EventId> rejected_at = std::nullopt;
     };
 
     explicit RecreatedReplicas(const RunState& run) : run_(run) {}
@@ -56,13 +56,13 @@ private:
         std::optional<sim::EventId> led_at = std::nullopt;
     };
 
-    bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const;
+    bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& event) const;
     /// Returns the czxid of the broker's znode, or -1 if the broker is not registered.
     std::int64_t registration_of(std::int32_t broker) const;
     bool could_miss_removal(std::int32_t broker, const Held& held,
                             std::optional<std::int32_t> controller_epoch) const;
-    void note_deletion(const model::StopReplicaHandled& fact);
-    void note_refusal(const Key& key, std::int32_t controller_epoch, sim::EventId event);
+    void note_deletion(const model::StopReplicaHandled& event);
+    void note_rejection(const Key& key, std::int32_t controller_epoch, sim::EventId event);
 
     const RunState& run_;
     /// The partitions that were being reassigned while their topic was being deleted, as pairs of a

@@ -5,10 +5,10 @@ namespace assize::checkers {
 // The change that adds a broker to the ISR can also elect it, so update() would be too late.
 void RemovedElrMembers::on_event(const Events& event) {
     with_partition<model::IsrChangeProposed>(
-        shadows_, event, [&](const auto& fact, const auto& log) {
+        shadows_, event, [&](const auto& payload, const auto& log) {
             const LossOracle::PartitionState* state = losses_.in_force(log);
-            if (fact.joining && state && state->replicas.contains(fact.joining->value()))
-                removed_.erase({log.number, fact.joining->value()});
+            if (payload.joining && state && state->replicas.contains(payload.joining->value()))
+                removed_.erase({log.number, payload.joining->value()});
         });
 }
 

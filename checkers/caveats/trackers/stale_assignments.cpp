@@ -59,22 +59,22 @@ void StaleAssignments::on_event(const Events& event) {
     }
 }
 
-void StaleAssignments::on(const model::MemberAssigned& fact) {
-    Group& group = groups_[std::string(fact.group)];
-    if (fact.coordinator_epoch < group.coordinator_epoch) return;
+void StaleAssignments::on(const model::MemberAssigned& event) {
+    Group& group = groups_[std::string(event.group)];
+    if (event.coordinator_epoch < group.coordinator_epoch) return;
     if (!group.never_assigned.empty()) {
-        for (const std::string& each : names_in(fact.partitions)) group.never_assigned.erase(each);
+        for (const std::string& each : names_in(event.partitions)) group.never_assigned.erase(each);
     }
     if (!group.is_classic) return;
-    if (std::exchange(group.assigned_by, fact.coordinator_epoch) != fact.coordinator_epoch) {
+    if (std::exchange(group.assigned_by, event.coordinator_epoch) != event.coordinator_epoch) {
         group.assigned.clear();
     }
-    if (fact.generation != group.assigned_in) {
-        group.assigned_in = fact.generation;
+    if (event.generation != group.assigned_in) {
+        group.assigned_in = event.generation;
         group.assigned.clear();
         group.has_skipped_round = false;
     }
-    group.assigned.merge(names_in(fact.partitions));
+    group.assigned.merge(names_in(event.partitions));
     group.most_assigned = std::max(group.most_assigned, group.assigned.size());
 }
 

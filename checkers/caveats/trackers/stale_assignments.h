@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -59,7 +59,7 @@ public:
     Group of(std::string_view group) const;
 
 private:
-    void on(const model::MemberAssigned& fact);
+    void on(const model::MemberAssigned& event);
 
     std::map<std::string, Group, std::less<>> groups_;
     std::set<std::string, std::less<>> partitions_;  // Internal topics are left out.

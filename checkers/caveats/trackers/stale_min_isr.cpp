@@ -5,12 +5,13 @@
 namespace assize::checkers {
 
 void StaleMinIsr::on_event(const Events& event) {
-    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
-        on_leader(log, {fact.broker.value(), fact.min_isr});
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& payload, const auto& log) {
+        on_leader(log, {payload.broker.value(), payload.min_isr});
     });
-    with_partition<model::MinIsrChanged>(shadows_, event, [&](const auto& fact, const auto& log) {
-        on_leader(log, {fact.broker.value(), fact.to});
-    });
+    with_partition<model::MinIsrChanged>(shadows_, event,
+                                         [&](const auto& payload, const auto& log) {
+                                             on_leader(log, {payload.broker.value(), payload.to});
+                                         });
     if (const auto* config = event.as<model::ConfigChanged>()) {
         if (config->key == "min.insync.replicas") changed_at_ = config->offset;
     } else if (const auto* applied = event.as<model::MetadataApplied>()) {

@@ -6,7 +6,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss_oracle.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

@@ -38,34 +38,34 @@ void StaleVerifications::on_event(const Events& event) {
     }
 }
 
-void StaleVerifications::on(const model::TransactionStateChanged& fact, sim::EventId event) {
-    if (fact.to.starts_with("Prepare")) decided_.insert_or_assign(fact.producer_id, event);
-    if (fact.to != "Ongoing") return;
-    for (const std::string& partition : names_in(fact.partitions)) {
-        additions_.try_emplace({fact.producer_id, fact.producer_epoch, partition},
-                               Addition{fact.coordinator_epoch, event});
+void StaleVerifications::on(const model::TransactionStateChanged& payload, sim::EventId event) {
+    if (payload.to.starts_with("Prepare")) decided_.insert_or_assign(payload.producer_id, event);
+    if (payload.to != "Ongoing") return;
+    for (const std::string& partition : names_in(payload.partitions)) {
+        additions_.try_emplace({payload.producer_id, payload.producer_epoch, partition},
+                               Addition{payload.coordinator_epoch, event});
     }
 }
 
-void StaleVerifications::on(const model::TransactionVerified& fact, Life leader,
+void StaleVerifications::on(const model::TransactionVerified& payload, Life leader,
                             sim::EventId event) {
     const Epochs& outdated = last_response_[leader];
-    if (outdated.empty() || !fact.error.empty()) return;
-    if (!coordinators_.why_not_open(fact.producer_id, fact.partition)) return;
-    const auto known = coordinators_.by_id().find(fact.transactional_id);
+    if (outdated.empty() || !payload.error.empty()) return;
+    if (!coordinators_.why_not_open(payload.producer_id, payload.partition)) return;
+    const auto known = coordinators_.by_id().find(payload.transactional_id);
     if (known == coordinators_.by_id().end()) return;
-    const std::string partition(fact.partition);
+    const std::string partition(payload.partition);
     const auto sender = outdated.find(known->second.log);
-    const auto added = additions_.find({fact.producer_id, fact.producer_epoch, partition});
-    const auto decided = decided_.find(fact.producer_id);
+    const auto added = additions_.find({payload.producer_id, payload.producer_epoch, partition});
+    const auto decided = decided_.find(payload.producer_id);
     if (sender == outdated.end() || added == additions_.end() || decided == decided_.end()) return;
     if (added->second.coordinator_epoch <= sender->second && added->second.event < decided->second)
-        stale_.push_back({known->first, fact.producer_id, partition, event});
+        stale_.push_back({known->first, payload.producer_id, partition, event});
 }
 
-void StaleVerifications::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
+void StaleVerifications::on(const model::TxnMarkerAppended& payload, const sim::Event& event) {
     for (Verification& each : stale_) {
-        if (each.marker || each.producer_id != fact.producer_id) continue;
+        if (each.marker || each.producer_id != payload.producer_id) continue;
         const auto partition = partition_of(event);
         if (partition && trace_.name(*partition) == each.partition) each.marker = event.id;
     }

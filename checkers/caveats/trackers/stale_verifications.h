@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/life.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -49,9 +49,9 @@ private:
         sim::EventId event;
     };
 
-    void on(const model::TransactionStateChanged& fact, sim::EventId event);
-    void on(const model::TransactionVerified& fact, Life leader, sim::EventId event);
-    void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
+    void on(const model::TransactionStateChanged& payload, sim::EventId event);
+    void on(const model::TransactionVerified& payload, Life leader, sim::EventId event);
+    void on(const model::TxnMarkerAppended& payload, const sim::Event& event);
 
     const sim::Trace& trace_;
     const TransactionChecker& coordinators_;

@@ -6,7 +6,7 @@
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
-#include "checkers/caveats/trackers/metadata_answers.h"
+#include "checkers/caveats/trackers/metadata_responses.h"
 #include "checkers/caveats/trackers/node_failures.h"
 #include "checkers/caveats/trackers/outside_view.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
@@ -38,7 +38,7 @@ struct Trackers {
     InventedErrors invented_errors{run.trace()};
     NodeFailures node_failures{run.trace()};
     ClientFailures client_failures{run};
-    MetadataAnswers metadata_answers = {};
+    MetadataResponses metadata_responses = {};
     StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

@@ -9,7 +9,7 @@
 #include "checkers/caveats/trackers/skipped_marker.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

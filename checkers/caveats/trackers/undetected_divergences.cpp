@@ -6,25 +6,26 @@
 namespace assize::checkers {
 
 void UndetectedDivergences::on_log(const LogEvents& event) {
-    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
-        compare_own_deleted(log, fact.broker, event.id);
-        compare_compacted(log, fact.broker, event.id);
-        if (box_.zookeeper()) compare_reused(log, fact, event.id);
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& payload, const auto& log) {
+        compare_own_deleted(log, payload.broker, event.id);
+        compare_compacted(log, payload.broker, event.id);
+        if (box_.zookeeper()) compare_reused(log, payload, event.id);
     });
-    with_partition<model::LogLoaded>(shadows_, event, [&](const auto& fact, const auto& partition) {
-        on_loaded(fact, partition, event.id);
-    });
+    with_partition<model::LogLoaded>(shadows_, event,
+                                     [&](const auto& payload, const auto& partition) {
+                                         on_loaded(payload, partition, event.id);
+                                     });
     with_partition<model::LogTruncated, model::LogCreated, model::LogRestarted,
                    model::LogStartMoved>(
-        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
-            const ReplicaKey key(partition.number, fact.broker);
+        shadows_, event, [&]<class F>(const F& payload, const PartitionShadow& partition) {
+            const ReplicaKey key(partition.number, payload.broker);
             if constexpr (std::is_same_v<F, model::LogStartMoved>) {
-                if (fact.reason != model::LogStartReason::kLeader) return;
-                compare_deleted(partition, key.second, fact.to, event.id);
+                if (payload.reason != model::LogStartReason::kLeader) return;
+                compare_deleted(partition, key.second, payload.to, event.id);
             } else if constexpr (std::is_same_v<F, model::LogTruncated>) {
-                const UndetectedDivergence* known = find(partition, fact.broker);
-                if (known && known->from >= fact.to) of_replicas_.erase(key);
-                compare_deleted(partition, key.second, fact.to, event.id);
+                const UndetectedDivergence* known = find(partition, payload.broker);
+                if (known && known->from >= payload.to) of_replicas_.erase(key);
+                compare_deleted(partition, key.second, payload.to, event.id);
             } else {
                 of_replicas_.erase(key);
             }
@@ -33,12 +34,12 @@ void UndetectedDivergences::on_log(const LogEvents& event) {
 
 /// Checks whether a replica has diverged when it loads its log. Log recovery trusts the segments
 /// below the recovery point, so it does not notice if such a segment has lost data.
-void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
+void UndetectedDivergences::on_loaded(const model::LogLoaded& event,
                                       const PartitionShadow& partition, sim::EventId now) {
-    const model::BrokerId broker(fact.broker);
-    const model::Offset end(fact.log_end);
-    const auto undone_from = box_.damage().undone_from(partition, fact.broker);
-    if (undone_from && *undone_from < fact.log_end) {
+    const model::BrokerId broker(event.broker);
+    const model::Offset end(event.log_end);
+    const auto undone_from = box_.damage().undone_from(partition, event.broker);
+    if (undone_from && *undone_from < event.log_end) {
         add(partition, broker, Why::kFalseSync, *undone_from, now);
     }
     const ReplicaShadow* shadow = partition.find(broker);
@@ -49,43 +50,43 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
     };
     if (was_emptied && shadow->end_of_records_below(shadow->end) <= end &&
         std::ranges::any_of(box_.losses().losses(), is_allowed)) {
-        add(partition, broker, Why::kEmptyEnd, fact.log_end, now);
+        add(partition, broker, Why::kEmptyEnd, event.log_end, now);
     }
-    if (box_.damage().has_other_log(partition, fact.broker, fact.path)) {
+    if (box_.damage().has_other_log(partition, event.broker, event.path)) {
         add(partition, broker, Why::kSecondLog, 0, now);
     }
 }
 
 void UndetectedDivergences::on_transaction(const TransactionEvents& event) {
-    with_partition<model::LogCleaned>(shadows_, event, [&](const auto& fact, const auto& log) {
+    with_partition<model::LogCleaned>(shadows_, event, [&](const auto& payload, const auto& log) {
         has_cleaned_ = true;
-        if (!markers_.empty()) note_removable_markers(fact, log, event.at);
+        if (!markers_.empty()) note_removable_markers(payload, log, event.at);
     });
     if (!box_.open_transactions().has_any()) return;
-    with_partition<model::TxnMarkerAppended>(shadows_, event, [&](const auto& fact, auto& log) {
-        const ReplicaShadow* replica = log.find(model::BrokerId(fact.broker));
-        if (const auto epoch = replica ? replica->runs.epoch_at(fact.base) : std::nullopt) {
-            markers_[{log.number, fact.producer_id}].try_emplace({fact.base, *epoch},
-                                                                 Marker{.written_at = event.at});
+    with_partition<model::TxnMarkerAppended>(shadows_, event, [&](const auto& payload, auto& log) {
+        const ReplicaShadow* replica = log.find(model::BrokerId(payload.broker));
+        if (const auto epoch = replica ? replica->runs.epoch_at(payload.base) : std::nullopt) {
+            markers_[{log.number, payload.producer_id}].try_emplace({payload.base, *epoch},
+                                                                    Marker{.written_at = event.at});
         }
     });
     if (!has_cleaned_) return;
-    with_partition<model::BatchAppended>(shadows_, event, [&](const auto& fact, const auto& log) {
-        note_missed_markers(fact, log, event.id);
-    });
+    with_partition<model::BatchAppended>(
+        shadows_, event,
+        [&](const auto& payload, const auto& log) { note_missed_markers(payload, log, event.id); });
 }
 
-void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact,
+void UndetectedDivergences::note_removable_markers(const model::LogCleaned& event,
                                                    const PartitionShadow& partition,
                                                    sim::Instant now) {
-    const auto terms = box_.retention().terms(partition.label, fact.broker, now);
+    const auto terms = box_.retention().terms(partition.label, event.broker, now);
     // Allow one millisecond of tolerance, because the log cleaner rounds its times to milliseconds.
     const sim::Duration least_age =
         terms.value_or(RetentionTerms()).marker_age - sim::Duration::milliseconds(1);
     for (auto& [key, markers] : markers_) {
         if (key.first != partition.number) continue;
-        const auto end = markers.lower_bound({fact.end, 0});
-        for (auto each = markers.lower_bound({fact.base, 0}); each != end; ++each) {
+        const auto end = markers.lower_bound({event.end, 0});
+        for (auto each = markers.lower_bound({event.base, 0}); each != end; ++each) {
             each->second.may_be_removed |= now - each->second.written_at >= least_age;
         }
     }
@@ -94,10 +95,10 @@ void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact
 /// Compaction first removes the records of a transaction, and removes the marker
 /// delete.retention.ms later. A replica may copy the records and then fall behind for longer than
 /// that time. This replica never gets the marker.
-void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact,
+void UndetectedDivergences::note_missed_markers(const model::BatchAppended& event,
                                                 const PartitionShadow& partition,
                                                 sim::EventId now) {
-    const std::int64_t passed = std::min(fact.base, partition.cleaned_end.value());
+    const std::int64_t passed = std::min(event.base, partition.cleaned_end.value());
     if (passed <= 0) return;
     const auto was_compacted = [&](const Markers::value_type& marker) {
         const auto& [offset, epoch] = marker.first;
@@ -106,7 +107,7 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         return marker.second.may_be_removed && runs && runs->epoch_at(offset) == epoch;
     };
     for (const auto& each :
-         box_.open_transactions().in({partition.number, model::BrokerId(fact.broker)})) {
+         box_.open_transactions().in({partition.number, model::BrokerId(event.broker)})) {
         const auto markers = markers_.find({partition.number, each.producer_id});
         if (!each.is_open() || markers == markers_.end()) continue;
         const auto first = markers->second.lower_bound({each.first, 0});
@@ -115,7 +116,7 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         // Record the divergence from offset 0, because it can spread to earlier offsets. The
         // replica may treat aborted records as committed, and its log cleaner then removes older
         // records with the same keys.
-        add(partition, model::BrokerId(fact.broker), Why::kMissedMarker, 0, now);
+        add(partition, model::BrokerId(event.broker), Why::kMissedMarker, 0, now);
     }
 }
 
@@ -123,12 +124,12 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
 /// may then have more records from that epoch than the leader has. Adds a difference for each such
 /// follower.
 void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
-                                           const model::BecameLeader& fact, sim::EventId now) {
-    const ReplicaShadow* own = partition.find(fact.broker);
+                                           const model::BecameLeader& event, sim::EventId now) {
+    const ReplicaShadow* own = partition.find(event.broker);
     if (!own || own->lost_at.value() == 0) return;
     for (const auto& [id, other] : partition.replicas) {
         if (other.end <= own->end || other.runs.empty() ||
-            other.runs.last_epoch() != fact.leader_epoch.value())
+            other.runs.last_epoch() != event.leader_epoch.value())
             continue;
         add(partition, id, Why::kReusedEpoch, own->end.value(), now);
     }

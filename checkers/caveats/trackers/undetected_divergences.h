@@ -9,7 +9,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -52,13 +52,13 @@ private:
     /// Transaction markers, by their offset and epoch.
     using Markers = std::map<std::pair<std::int64_t, std::int32_t>, Marker>;
 
-    void on_loaded(const model::LogLoaded& fact, const PartitionShadow& partition,
+    void on_loaded(const model::LogLoaded& event, const PartitionShadow& partition,
                    sim::EventId now);
-    void note_removable_markers(const model::LogCleaned& fact, const PartitionShadow& partition,
+    void note_removable_markers(const model::LogCleaned& event, const PartitionShadow& partition,
                                 sim::Instant now);
-    void note_missed_markers(const model::BatchAppended& fact, const PartitionShadow& partition,
+    void note_missed_markers(const model::BatchAppended& event, const PartitionShadow& partition,
                              sim::EventId now);
-    void compare_reused(const PartitionShadow& partition, const model::BecameLeader& fact,
+    void compare_reused(const PartitionShadow& partition, const model::BecameLeader& event,
                         sim::EventId now);
     void add(const PartitionShadow& partition, model::BrokerId broker, Why cause, std::int64_t from,
              sim::EventId now);

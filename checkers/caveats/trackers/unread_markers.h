@@ -9,7 +9,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss_oracle.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

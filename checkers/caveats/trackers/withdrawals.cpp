@@ -44,13 +44,13 @@ void Withdrawals::on_event(const Events& event) {
     }
 }
 
-void Withdrawals::on(const model::PartitionAssigned& fact, const std::string& consumer,
+void Withdrawals::on(const model::PartitionAssigned& payload, const std::string& consumer,
                      sim::EventId event) {
-    const std::string id(fact.group), partition(fact.partition);
+    const std::string id(payload.group), partition(payload.partition);
     Group& group = groups_[id];
     Consumer& known = group.consumers[consumer];
-    known.member = fact.member;
-    known.generation = fact.generation;
+    known.member = payload.member;
+    known.generation = payload.generation;
     if (known.owned.empty()) known.stored_at = event;
     known.owned.insert(partition);
     if (group.not_taken[known.member].erase(partition) > 0) {
@@ -58,18 +58,18 @@ void Withdrawals::on(const model::PartitionAssigned& fact, const std::string& co
     }
 }
 
-void Withdrawals::on(const model::MemberAssigned& fact, sim::EventId event) {
-    const std::string id(fact.group), member(fact.member);
+void Withdrawals::on(const model::MemberAssigned& payload, sim::EventId event) {
+    const std::string id(payload.group), member(payload.member);
     Group& group = groups_[id];
-    if (fact.coordinator_epoch < group.coordinator_epoch) return;
-    group.coordinator_epoch = fact.coordinator_epoch;
-    const Partitions now = names_in(fact.partitions);
+    if (payload.coordinator_epoch < group.coordinator_epoch) return;
+    group.coordinator_epoch = payload.coordinator_epoch;
+    const Partitions now = names_in(payload.partitions);
     Partitions before = std::exchange(group.stored[member], now);
     for (auto& [name, consumer] : group.consumers) {
         if (consumer.member != member) continue;
         const bool is_late = heartbeats_.last_of(run_.processes().find(name).host) >
                              std::exchange(consumer.stored_at, event);
-        const bool has_left = fact.generation == kEpochOfAbsentStaticMember;
+        const bool has_left = payload.generation == kEpochOfAbsentStaticMember;
         const Reason reason = has_left  ? Reason::kStaticMemberLeft
                               : is_late ? Reason::kLateHeartbeat
                                         : Reason::kDowngrade;

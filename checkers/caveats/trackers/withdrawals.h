@@ -11,8 +11,8 @@
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 
@@ -82,8 +82,9 @@ private:
         std::map<std::string, Partitions> stored = {}, not_taken = {};
     };
 
-    void on(const model::MemberAssigned& fact, sim::EventId event);
-    void on(const model::PartitionAssigned& fact, const std::string& consumer, sim::EventId event);
+    void on(const model::MemberAssigned& payload, sim::EventId event);
+    void on(const model::PartitionAssigned& payload, const std::string& consumer,
+            sim::EventId event);
     /// Notes that the consumer has given up `partition`, or all its partitions if that name is
     /// empty.
     void release(const std::string& consumer, std::string_view partition, sim::EventId event);

@@ -155,7 +155,7 @@ private:
     bool is_aborted(state::SendRef ref, const state::Send& send) const {
         if (send.transaction == state::kNoNumber) return false;
         return fate_of_send(ledger_, ref) == state::TransactionFate::kAborted ||
-               ledger_.transactions().all()[send.transaction].is_told(
+               ledger_.transactions().all()[send.transaction].is_reported(
                    state::Transaction::End::kAbort);
     }
 

@@ -90,7 +90,7 @@ std::vector<ReaderHistory> reader_histories(const RunState& run, const RunTimes&
         ReaderHistory& reader = *found->second;
         const std::string_view topic = topic_of(ledger.partition_name(span.partition));
         // The topics of a pattern and of a real client are known only from the reads.
-        if (span.is_of_group() || reader.only_receives()) reader.topics.emplace(topic);
+        if (span.concerns_group() || reader.only_receives()) reader.topics.emplace(topic);
         // A pipeline also reads its own output, but only to restore its state.
         if (!reader.topics.contains(topic)) continue;
         reader.spans.push_back(&span);

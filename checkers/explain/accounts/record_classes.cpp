@@ -47,7 +47,8 @@ RecordClass UnprocessedRecords::class_of(state::SendRef send) const {
     return class_by_copies(send, run_, [&](const auto& copy) { return class_of_copy(send, copy); });
 }
 
-const state::Logs::Deletion* UnprocessedRecords::harmful_deletion(state::SendRef send) const {
+const state::WrittenBatches::Deletion* UnprocessedRecords::harmful_deletion(
+    state::SendRef send) const {
     const state::Ledger& ledger = run_.ledger();
     for (const state::RecordLocation& copy : ledger.record_index().locations_of(send)) {
         const auto* deletion = ledger.logs().at(copy.partition).deletion_of(copy.offset);

@@ -28,7 +28,7 @@ public:
     RecordClass class_of(state::SendRef send) const;
     /// Returns the deletion that took a record of the class kDeleted from the reader. Returns null
     /// after compaction, before the start of the reader, and if a real client may just have ended.
-    const state::Logs::Deletion* harmful_deletion(state::SendRef send) const;
+    const state::WrittenBatches::Deletion* harmful_deletion(state::SendRef send) const;
 
 private:
     RecordClass class_of_copy(state::SendRef send, const state::RecordLocation& copy) const;

@@ -68,7 +68,7 @@ OutageCause why_no_response(const std::string& client, const std::string& broker
         if (!evidence.faults.separated(client, broker, span)) cause.text += " at first";
     } else if (const auto* absence = evidence.times.absence_of(broker, start)) {
         cause = cause_by(*absence);
-    } else if (evidence.faults.refuses(broker, span)) {
+    } else if (evidence.faults.rejects(broker, span)) {
         cause.name(broker, broker + " refused new connections");
     }
     return cause;
@@ -300,7 +300,7 @@ std::string owner_at(const Wait& wait, sim::Instant at, const OutageEvidence& ev
     const state::Ledger& ledger = evidence.run.ledger();
     std::string owner;
     for (const state::ReadSpan& each : ledger.read_spans().all()) {
-        if (!each.is_of_group() || ledger.partition_name(each.partition) != wait.partition)
+        if (!each.concerns_group() || ledger.partition_name(each.partition) != wait.partition)
             continue;
         const std::string& name = ledger.read_spans().reader_name(each.reader);
         if (evidence.times.of(each.assigned) <= at && sim::contains(wait.of->processes, name))

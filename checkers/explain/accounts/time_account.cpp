@@ -140,7 +140,7 @@ std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& clie
         return evidence.times.of(send.ended);
     }
     const state::Transaction& transaction = ledger.transactions().all()[send.transaction];
-    if (!transaction.is_told(state::Transaction::End::kCommit)) return std::nullopt;
+    if (!transaction.is_reported(state::Transaction::End::kCommit)) return std::nullopt;
     return evidence.times.of(transaction.ended);
 }
 
@@ -384,7 +384,7 @@ private:
         }
         // A real producer with the same client id may have started long before.
         if (client.is_real && run.setup().producer(client.processes.front())) return joined;
-        if (!spans.empty() && spans.front()->is_of_group())
+        if (!spans.empty() && spans.front()->concerns_group())
             joined = times.of(spans.front()->assigned);
         return joined <= began + kOrdinaryWait ? joined : began;
     }
@@ -510,12 +510,12 @@ std::optional<ClientOutage> TimeAccount::longest_reported(Activity activity) con
 }
 
 std::vector<ClientOutage> TimeAccount::longest_of_each_client() const {
-    constexpr std::int64_t kWaitsOfClientMost = 100;
+    constexpr std::int64_t kMaxWaitsOfClient = 100;
     std::vector<ClientOutage> all(waits_.begin(), waits_.end());
     sim::stable_sort(all, std::greater(), &ClientOutage::length);
     std::map<std::string, std::int64_t> counts;
     std::erase_if(all, [&](const ClientOutage& each) {
-        return each.length() <= kNoticedWait || ++counts[each.client] > kWaitsOfClientMost;
+        return each.length() <= kNoticedWait || ++counts[each.client] > kMaxWaitsOfClient;
     });
     return all;
 }

@@ -45,7 +45,7 @@ public:
             const bool is_calm = faults.period_of(wait.span.to) == FaultPeriod::kBefore;
             set(wait, is_calm ? WaitReason::kOtherPartitions : wait.reason,
                 "the application processed other partitions");
-        } else if (const ClientError* error = is_silence ? nullptr : refusal_of(wait, client)) {
+        } else if (const ClientError* error = is_silence ? nullptr : rejection_of(wait, client)) {
             set(wait, WaitReason::kShutOut, error->client + " got the error " + error->error);
         }
     }
@@ -62,9 +62,9 @@ private:
     }
 
     /// Returns the error with which a setting makes the client's calls fail, or null.
-    const ClientError* refusal_of(const ClientOutage& wait, const WaitingClient& client) const {
+    const ClientError* rejection_of(const ClientOutage& wait, const WaitingClient& client) const {
         return sim::find_where(errors_, [&](const ClientError& each) {
-            return each.is_refusal && sim::contains(client.processes, each.client) &&
+            return each.is_rejection && sim::contains(client.processes, each.client) &&
                    (each.topic.empty() || each.topic == wait.topic) &&
                    times.of(each.first) <= wait.span.to;
         });
@@ -255,7 +255,7 @@ private:
     /// Adds the obstacles that lasted for a good part of the wait. An obstacle of the client itself
     /// replaces a cause that names no state of the cluster.
     void add_obstacles(Wait& wait, const WaitingClient& client, bool is_in_poll) const {
-        std::set<ObstacleKind> told;
+        std::set<ObstacleKind> reported;
         for (const Obstacle& each : obstacles_) {
             if (overlap(each.span, wait.span) * 3 < wait.length()) continue;
             const bool is_own = sim::contains(client.processes, each.process);
@@ -270,8 +270,8 @@ private:
                     each.process, {wait.blocked.from, wait.blocked.from + kNoticedWait});
                 if (absence && absence->span.from >= each.span.from) continue;
             }
-            if (!told.insert(each.kind).second) continue;
-            const bool is_first = told.size() == 1;
+            if (!reported.insert(each.kind).second) continue;
+            const bool is_first = reported.size() == 1;
             wait.obstacles.push_back(each.first);
             if (wait.cause.empty() ||
                 (is_own && is_first && (!wait.kind || each.kind == ObstacleKind::kPoisonRecord))) {
@@ -319,7 +319,7 @@ sim::Duration time_of_processing(const std::vector<std::string>& members, TimeSp
     sim::Duration sum = sim::Duration::zero();
     for (const state::ReadSpan& read : spans.all()) {
         const std::string& name = spans.reader_name(read.reader);
-        if (!read.is_of_group() || !sim::contains(members, name)) continue;
+        if (!read.concerns_group() || !sim::contains(members, name)) continue;
         const sim::Duration each = evidence.run.setup().consumer(name)->membership->processing;
         const auto before = [&](const auto& records, sim::Instant end) {
             std::size_t count = 0;

@@ -132,7 +132,7 @@ void add_advice_for_causes(std::vector<Advice>& advice, const Situation& situati
         if (each.caveat) add_workaround(advice, situation.setup, each);
     }
     // A longer timeout does not help a client that has no access.
-    if (situation.verdict.run_impact.refusals.empty()) add_changes_for_errors(advice, situation);
+    if (situation.verdict.run_impact.rejections.empty()) add_changes_for_errors(advice, situation);
     add_commit_intervals(advice, situation);
     for (const ReaderAccount& each : situation.verdict.readers) {
         if (each.starts_over && each.repeated > 0)

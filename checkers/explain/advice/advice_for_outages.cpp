@@ -84,14 +84,14 @@ void instance_id(Situation& run, const Outage& outage) {
 }
 
 void member_session(Situation& run, const Outage& outage) {
-    const bool is_of_brokers = run.key != "session.timeout.ms";
+    const bool concerns_brokers = run.key != "session.timeout.ms";
     for (const ConsumerSetup& each : run.setup.consumers) {
         if (!is_member(each, outage)) continue;
         // Propose about three times the default heartbeat interval, which is 5 s with KIP-848 (a
         // broker setting) and 3 s with the classic protocol.
-        shorten(run, outage, is_of_brokers ? "brokers" : each.name,
+        shorten(run, outage, concerns_brokers ? "brokers" : each.name,
                 each.membership->session_timeout,
-                is_of_brokers ? sim::Duration::seconds(15) : kShortTimeout);
+                concerns_brokers ? sim::Duration::seconds(15) : kShortTimeout);
     }
 }
 

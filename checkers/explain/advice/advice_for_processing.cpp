@@ -4,7 +4,7 @@
 #include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/properties/group/incident.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers::advice_rules {
 
@@ -14,7 +14,7 @@ namespace assize::checkers::advice_rules {
 namespace {
 
 /// Returns false for the consumers that Assize itself adds for the final check.
-bool is_of_user(const ConsumerSetup& consumer) {
+bool concerns_user(const ConsumerSetup& consumer) {
     return model::role_of_process(consumer.name) != model::ProcessRole::kFinalReader;
 }
 
@@ -84,7 +84,7 @@ void group_metadata(Situation& run) {
 
 void auto_offset_reset(Situation& run) {
     for (const ConsumerSetup& consumer : run.setup.consumers) {
-        if (!is_of_user(consumer) || consumer.from_earliest) continue;
+        if (!concerns_user(consumer) || consumer.from_earliest) continue;
         const bool was_reset = consumer.membership ? has_skipped(run, consumer.membership->group,
                                                                  SkippedBy::kOffsetReset)
                                                    : has_exposure(run, "passed_by_consumers");

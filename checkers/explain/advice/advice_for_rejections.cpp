@@ -6,7 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advice_row.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 
 namespace assize::checkers::advice_rules {
 
@@ -101,33 +101,34 @@ constexpr auto request_timeout = default_timeout<&ProducerSetup::request_timeout
 
 /// For each client error that the setting `run.key` caused, proposes the value that `value_for`
 /// returns.
-void for_refusals(Situation& run, const std::function<std::string(const ClientError&)>& value_for) {
+void for_rejections(Situation& run,
+                    const std::function<std::string(const ClientError&)>& value_for) {
     for (const ClientError& error : run.verdict.run_impact.client_errors) {
         const auto setting = std::ranges::find(error.settings, run.key, &KeySetting::key);
-        if (!error.is_refusal || setting == error.settings.end()) continue;
+        if (!error.is_rejection || setting == error.settings.end()) continue;
         const std::string proposed = value_for(error);
         if (proposed != setting->value) run.propose(setting->where, setting->value, proposed);
     }
 }
 
 void to_value(Situation& run, std::string_view value) {
-    for_refusals(run, [&](const ClientError&) { return std::string(value); });
+    for_rejections(run, [&](const ClientError&) { return std::string(value); });
 }
 
 void to_name_of_client(Situation& run) {
-    for_refusals(run, [](const ClientError& error) { return error.client; });
+    for_rejections(run, [](const ClientError& error) { return error.client; });
 }
 
 /// Resolves a conflict between two settings by proposing to give `run.key` the value of the other
 /// setting. The other setting is the last entry of ClientError::settings.
 void to_other_setting(Situation& run) {
-    for_refusals(run, [](const ClientError& error) { return error.settings.back().value; });
+    for_rejections(run, [](const ClientError& error) { return error.settings.back().value; });
 }
 
 /// Proposes the nearest allowed value for a setting that is out of range.
 /// Requires: ClientError::settings has three entries: the setting, its minimum and its maximum.
 void to_nearest_limit(Situation& run) {
-    for_refusals(run, [](const ClientError& error) {
+    for_rejections(run, [](const ClientError& error) {
         const auto number = [&](std::size_t i) {
             return std::atoll(error.settings.at(i).value.c_str());
         };

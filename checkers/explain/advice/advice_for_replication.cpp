@@ -53,14 +53,15 @@ bool was_lost_everywhere(const Situation& run, const std::string& partition) {
     const LossOracle::PartitionState* state = losses.in_force(partition);
     const PartitionShadow* logs = losses.logs_of(partition);
     if (!state || !logs || std::ssize(state->replicas) < kReplicas) return false;
-    const auto was_struck = [&](std::int32_t broker) {
-        return run.state.white_box().damage().struck_at(*logs, broker) > 0;
+    const auto was_affected = [&](std::int32_t broker) {
+        return run.state.white_box().damage().fired_at(*logs, broker) > 0;
     };
-    const auto struck_all = [&](const Loss& loss) {
-        return loss.is_in(partition) && loss.struck.size() >= state->replicas.size();
+    const auto affected_all = [&](const Loss& loss) {
+        return loss.is_in(partition) && loss.affected.size() >= state->replicas.size();
     };
-    return std::ranges::any_of(losses.losses(), struck_all) ||
-           (losses.may_be_gone_from(partition) && std::ranges::all_of(state->replicas, was_struck));
+    return std::ranges::any_of(losses.losses(), affected_all) ||
+           (losses.may_be_gone_from(partition) &&
+            std::ranges::all_of(state->replicas, was_affected));
 }
 
 /// Returns true if records were lost because of a Kafka bug. Such a bug has its own workaround.
@@ -180,11 +181,11 @@ void min_insync_replicas(Situation& run) {
 /// With ELR, a replica can still be elected if it left the ISR while the ISR was smaller than
 /// min.insync.replicas (KIP-966).
 void eligible_leader_replicas(Situation& run) {
-    const auto is_of_election = [](const Loss& loss) {
+    const auto concerns_election = [](const Loss& loss) {
         return loss.cause == Loss::Cause::kAllLost || loss.cause == Loss::Cause::kUncleanElection;
     };
     if (run.setup.elr || run.setup.has_zookeeper() ||
-        std::ranges::none_of(run.state.losses().losses(), is_of_election))
+        std::ranges::none_of(run.state.losses().losses(), concerns_election))
         return;
     run.propose("cluster", "0", "1");
 }

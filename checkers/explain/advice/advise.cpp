@@ -7,7 +7,7 @@
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/advice_row.h"
-#include "checkers/explain/advice/remedies.h"
+#include "checkers/explain/advice/fixes.h"
 
 namespace assize::checkers {
 
@@ -22,9 +22,9 @@ void add_expired(AffectedSends& affected, const state::Ledger& ledger,
     }
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t partition = 0; partition < logs.size(); ++partition) {
-        for (const state::Logs::Deletion& deletion : logs[partition].deletions) {
+        for (const state::WrittenBatches::Deletion& deletion : logs[partition].deletions) {
             if (!deletion.is_by_retention()) continue;
-            const bool by_time = deletion.by == state::Logs::DeletedBy::kRetentionMs;
+            const bool by_time = deletion.by == state::WrittenBatches::DeletedBy::kRetentionMs;
             (by_time ? affected.expired_by_time : affected.expired_by_size)
                 .emplace(topic_of(ledger.partition_name(partition)));
         }
@@ -89,7 +89,7 @@ bool Situation::has_error_by(std::string_view client, std::string_view setting) 
 
 bool Situation::is_by_power_loss(const Loss& loss) const {
     return loss.cause == Loss::Cause::kAllLost &&
-           std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
+           std::ranges::all_of(loss.affected, [&](std::int32_t broker) {
                const ProcessHistory::Process& process =
                    state.processes().find(setup.node_name(broker));
                return process.lost_power_at && !process.wiped_at && !process.has_false_syncs;
@@ -128,7 +128,7 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
         if (!treated.insert(impact.impact).second) continue;
         // Give no advice for rejections if authentication or authorization failed. Each such
         // failure already names its own fix, and advice such as a longer timeout would not help.
-        if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
+        if (impact.impact == Impact::kRefused && !verdict.run_impact.rejections.empty()) continue;
         for (const advice_rules::AdviceRow& row : advice_rules::advice_table()) {
             if (row.impact != impact.impact) continue;
             advice_rules::Situation run = situation;

@@ -11,7 +11,7 @@ namespace assize::checkers {
 namespace {
 
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
-    return verdict.status == Status::kViolated && verdict.promise == Promise::kPromised &&
+    return verdict.status == Status::kViolated && verdict.acknowledgement == Guaranteed::kYes &&
            !verdict.caveat && !verdict.witness.empty();
 }
 
@@ -23,8 +23,8 @@ bool is_about_controllers(const PropertyVerdict& verdict) {
 /// Returns the event at which the impact occurs. For a lost record, this is the loss itself and not
 /// the later read that misses the record.
 sim::EventId impact_of(const std::vector<WitnessStep>& witness) {
-    const auto promise = std::ranges::find(witness, StepKind::kPromise, &WitnessStep::kind);
-    const bool shows_loss = witness.end() - promise > 2;
+    const auto acknowledgement = std::ranges::find(witness, StepKind::kPromise, &WitnessStep::kind);
+    const bool shows_loss = witness.end() - acknowledgement > 2;
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
 }
 

@@ -46,22 +46,22 @@ void MetadataCauses::on_restart(std::int32_t id, std::int64_t log_end, sim::Even
     causes_.push_back({.steps = node.loss});
 }
 
-void MetadataCauses::on(const model::KraftHighWatermarkAdvanced& fact, sim::EventId event) {
-    if (!fact.as_leader) return;
+void MetadataCauses::on(const model::KraftHighWatermarkAdvanced& payload, sim::EventId event) {
+    if (!payload.as_leader) return;
     for (auto& [id, node] : nodes_) {
-        if (node.log_end < fact.to) continue;
-        node.committed_end = fact.to;
+        if (node.log_end < payload.to) continue;
+        node.committed_end = payload.to;
         node.committed_at = event;
     }
 }
 
 /// Shows the records that the new controller lost. If the controller lost no records, shows the
 /// records that another node lost.
-void MetadataCauses::on(const model::KraftElectionWon& fact, sim::EventId event) {
-    if (fact.pre_vote) return;
+void MetadataCauses::on(const model::KraftElectionWon& payload, sim::EventId event) {
+    if (payload.pre_vote) return;
     std::vector<WitnessStep> steps;
     for (const auto& [id, node] : nodes_) {
-        if (!node.loss.empty() && (steps.empty() || id == fact.node)) steps = node.loss;
+        if (!node.loss.empty() && (steps.empty() || id == payload.node)) steps = node.loss;
     }
     if (steps.empty()) return;
     steps.push_back({event, "elected after that loss"});

@@ -7,7 +7,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/explain/causes/cause.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -44,8 +44,8 @@ private:
 
     void on_log(const Events& event);
     void on_restart(std::int32_t id, std::int64_t log_end, sim::EventId event);
-    void on(const model::KraftHighWatermarkAdvanced& fact, sim::EventId event);
-    void on(const model::KraftElectionWon& fact, sim::EventId event);
+    void on(const model::KraftHighWatermarkAdvanced& payload, sim::EventId event);
+    void on(const model::KraftElectionWon& payload, sim::EventId event);
 
     const sim::Trace& trace_;
     std::map<std::int32_t, Node> nodes_;

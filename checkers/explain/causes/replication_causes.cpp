@@ -87,46 +87,46 @@ void ReplicationCauses::on_log(const Events& event, Partition& partition) {
 
 /// Records a cause if the leader counts a fetch from an older leader epoch, or from a follower
 /// whose log differs. Only the follower's first fetch in each leader epoch is checked.
-void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId event,
+void ReplicationCauses::on(const model::FollowerStateUpdated& payload, sim::EventId event,
                            Partition& partition) {
-    const std::int32_t id = fact.follower.value(), epoch = fact.leader_epoch.value();
-    partition.replicas[fact.broker.value()].fetched[id] = fact.end_offset.value();
+    const std::int32_t id = payload.follower.value(), epoch = payload.leader_epoch.value();
+    partition.replicas[payload.broker.value()].fetched[id] = payload.end_offset.value();
     Replica& follower = partition.replicas[id];
     if (!follower.follows || follower.leader_epoch > epoch) return;
     if (std::exchange(follower.fetched_in, epoch) == epoch) return;
-    const EpochRuns& of_leader = shadows_.log_of(partition.name, fact.broker);
-    const EpochRuns& of_follower = shadows_.log_of(partition.name, fact.follower);
+    const EpochRuns& of_leader = shadows_.log_of(partition.name, payload.broker);
+    const EpochRuns& of_follower = shadows_.log_of(partition.name, payload.follower);
     if (follower.leader_epoch < epoch) {
         partition.causes.push_back(
             {.steps = {{event, fmt::format("a fetch of epoch {} is served in epoch {}",
                                            follower.leader_epoch, epoch)}}});
-    } else if (of_leader.first_conflict_with(of_follower, fact.end_offset.value())) {
+    } else if (of_leader.first_conflict_with(of_follower, payload.end_offset.value())) {
         partition.causes.push_back(
             {.steps = {{event, "the logs differ, but nothing is truncated"}}});
     }
 }
 
-void ReplicationCauses::on(const model::IsrChangeProposed& fact, sim::EventId event,
+void ReplicationCauses::on(const model::IsrChangeProposed& payload, sim::EventId event,
                            Partition& partition) {
-    Replica& leader = partition.replicas[fact.broker.value()];
+    Replica& leader = partition.replicas[payload.broker.value()];
     leader.shrinks_since = event;
     leader.leaving.clear();
-    for (const model::BrokerId member : fact.isr) {
-        if (!sim::contains(fact.proposed, member)) leader.leaving.push_back(member.value());
+    for (const model::BrokerId member : payload.isr) {
+        if (!sim::contains(payload.proposed, member)) leader.leaving.push_back(member.value());
     }
-    if (!fact.joining || !fact.joining_broker_epoch) return;
-    Replica& joining = partition.replicas[fact.joining->value()];
+    if (!payload.joining || !payload.joining_broker_epoch) return;
+    Replica& joining = partition.replicas[payload.joining->value()];
     joining.proposed_at = event;
-    joining.proposed_as = fact.joining_broker_epoch->value();
-    joining.proposed_in = fact.partition_epoch.value();
+    joining.proposed_as = payload.joining_broker_epoch->value();
+    joining.proposed_in = payload.partition_epoch.value();
 }
 
-void ReplicationCauses::on(const model::HighWatermarkMoved& fact, sim::EventId event,
+void ReplicationCauses::on(const model::HighWatermarkMoved& payload, sim::EventId event,
                            Partition& partition) {
-    if (fact.reason != model::HighWatermarkReason::kLeader) return;
-    Replica& leader = partition.replicas[fact.broker];
+    if (payload.reason != model::HighWatermarkReason::kLeader) return;
+    Replica& leader = partition.replicas[payload.broker];
     const auto passed = std::ranges::find_if(
-        leader.leaving, [&](std::int32_t member) { return leader.fetched[member] < fact.to; });
+        leader.leaving, [&](std::int32_t member) { return leader.fetched[member] < payload.to; });
     if (passed == leader.leaving.end()) return;
     partition.causes.push_back(
         {.steps = {{leader.shrinks_since, "not confirmed by the controller yet"},
@@ -134,39 +134,40 @@ void ReplicationCauses::on(const model::HighWatermarkMoved& fact, sim::EventId e
     leader.leaving.clear();  // Record only one cause for each request.
 }
 
-void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId event,
+void ReplicationCauses::on(const model::TruncationDecided& payload, sim::EventId event,
                            Partition& partition) {
-    if (fact.cause != "unknown_epoch" || fact.to != fact.high_watermark || fact.to >= fact.log_end)
+    if (payload.cause != "unknown_epoch" || payload.to != payload.high_watermark ||
+        payload.to >= payload.log_end)
         return;
     const WitnessStep step{event, "truncates to its own high watermark"};
-    Replica& replica = partition.replicas[fact.broker.value()];
+    Replica& replica = partition.replicas[payload.broker.value()];
     replica.shortened = step;
     replica.has_truncated = true;
     partition.causes.push_back({.steps = {step}, .kind = CausalEvent::Kind::kTruncation});
 }
 
-void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
+void ReplicationCauses::on(const model::LogTruncated& payload, sim::EventId event,
                            Partition& partition) {
-    const Replica& replica = partition.replicas[fact.broker];
+    const Replica& replica = partition.replicas[payload.broker];
     if (!replica.shortened || !replica.has_truncated) return;
     CausalEvent& last = partition.causes.back();
     if (last.effect == replica.shortened->event) last.effect = event;
 }
 
-void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId event) {
-    Partition& partition = find(fmt::format("{}-{}", fact.topic, fact.partition));
-    for (std::size_t i = 0; i < fact.isr_broker_epochs.size(); ++i) {
-        const Replica& member = partition.replicas[fact.isr[i]];
-        const bool joins =
-            fact.reason == "alter_partition" && fact.partition_epoch == member.proposed_in + 1;
-        if (!joins || fact.isr_broker_epochs[i] <= member.proposed_as) continue;
+void ReplicationCauses::on(const model::PartitionChanged& payload, sim::EventId event) {
+    Partition& partition = find(fmt::format("{}-{}", payload.topic, payload.partition));
+    for (std::size_t i = 0; i < payload.isr_broker_epochs.size(); ++i) {
+        const Replica& member = partition.replicas[payload.isr[i]];
+        const bool joins = payload.reason == "alter_partition" &&
+                           payload.partition_epoch == member.proposed_in + 1;
+        if (!joins || payload.isr_broker_epochs[i] <= member.proposed_as) continue;
         partition.causes.push_back(
             {.steps = {
                  {member.proposed_at, fmt::format("for broker epoch {}", member.proposed_as)},
-                 {event, fmt::format("accepted, but broker {} has restarted", fact.isr[i])}}});
+                 {event, fmt::format("accepted, but broker {} has restarted", payload.isr[i])}}});
     }
-    if (!fact.leader_elected || !fact.leader) return;
-    Replica& leader = partition.replicas[*fact.leader];
+    if (!payload.leader_elected || !payload.leader) return;
+    Replica& leader = partition.replicas[*payload.leader];
     const auto shortened = std::exchange(leader.shortened, std::nullopt);
     if (!shortened) return;
     using enum CausalEvent::Kind;
@@ -175,16 +176,16 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
          .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
 
-void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
-    if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
-    const auto* answer = sim::lookup(out_of_range_, processes_.find(consumer).host);
-    if (!answer) return;
-    Partition& partition = find(fact.partition);
+void ReplicationCauses::on(const model::ConsumerPositionSet& event, sim::ProcessId consumer) {
+    if (event.reason != model::PositionReason::kReset || !event.position_before) return;
+    const auto* response = sim::lookup(out_of_range_, processes_.find(consumer).host);
+    if (!response) return;
+    Partition& partition = find(event.partition);
     for (const auto& [broker, replica] : partition.replicas) {
-        if (!replica.follows || replica.process != answer->sender) continue;
+        if (!replica.follows || replica.process != response->sender) continue;
         partition.causes.push_back(
-            {.steps = {{answer->event, fmt::format("serves the fetch as a follower of epoch {}",
-                                                   replica.leader_epoch)}}});
+            {.steps = {{response->event, fmt::format("serves the fetch as a follower of epoch {}",
+                                                     replica.leader_epoch)}}});
     }
 }
 

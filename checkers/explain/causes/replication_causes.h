@@ -12,7 +12,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "checkers/verdict.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -82,13 +82,13 @@ private:
 
     void on_role(const Events& event, Partition& partition);
     void on_log(const Events& event, Partition& partition);
-    void on(const model::FollowerStateUpdated& fact, sim::EventId event, Partition& partition);
-    void on(const model::IsrChangeProposed& fact, sim::EventId event, Partition& partition);
-    void on(const model::HighWatermarkMoved& fact, sim::EventId event, Partition& partition);
-    void on(const model::TruncationDecided& fact, sim::EventId event, Partition& partition);
-    void on(const model::LogTruncated& fact, sim::EventId event, Partition& partition);
-    void on(const model::PartitionChanged& fact, sim::EventId event);
-    void on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer);
+    void on(const model::FollowerStateUpdated& payload, sim::EventId event, Partition& partition);
+    void on(const model::IsrChangeProposed& payload, sim::EventId event, Partition& partition);
+    void on(const model::HighWatermarkMoved& payload, sim::EventId event, Partition& partition);
+    void on(const model::TruncationDecided& payload, sim::EventId event, Partition& partition);
+    void on(const model::LogTruncated& payload, sim::EventId event, Partition& partition);
+    void on(const model::PartitionChanged& payload, sim::EventId event);
+    void on(const model::ConsumerPositionSet& event, sim::ProcessId consumer);
     Partition& find(std::string_view name);
 
     const sim::Trace& trace_;

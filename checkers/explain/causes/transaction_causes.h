@@ -6,7 +6,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/explain/causes/cause.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

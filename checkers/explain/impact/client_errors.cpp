@@ -10,7 +10,7 @@
 
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -71,7 +71,7 @@ bool exceeds_buffer(const ErrorCase& one) {
            std::atoll(bytes.c_str()) < producer->max_request_size;
 }
 
-bool is_of_real_producer(const ErrorCase& one) {
+bool is_from_real_producer(const ErrorCase& one) {
     const ProducerSetup* producer = one.setup.producer(one.error.client);
     return producer && producer->is_real;
 }
@@ -145,9 +145,9 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and the client ended or gave "
      "up",
-     is_of_real_producer},
+     is_from_real_producer},
     {"send", kRetriable, ErrorRow::kFault, "the client ended or gave up before a retry succeeded",
-     is_of_real_producer},
+     is_from_real_producer},
     {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and {producer retries} allowed "
      "no further attempt",
@@ -312,9 +312,9 @@ Circumstance circumstance_of(model::Awaited awaited) {
     }
 }
 
-/// Fills in the cause, the settings and `is_refusal` of an error from kErrorTable. An error that is
-/// not in the table is left unchanged.
-/// Source: the documentation of Kafka's exceptions and configuration keys.
+/// Fills in the cause, the settings and `is_rejection` of an error from kErrorTable. An error that
+/// is not in the table is left unchanged. Source: the documentation of Kafka's exceptions and
+/// configuration keys.
 void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup,
                const DynamicSettings& changes) {
     if (circumstance == Circumstance::kInvented) {
@@ -327,7 +327,7 @@ void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& s
                names_in(each.errors).contains(error.error) && (!each.applies || each.applies(one));
     });
     if (row == kErrorTable.end()) return;
-    error.is_refusal = row->kind == ErrorRow::kRefusal;
+    error.is_rejection = row->kind == ErrorRow::kRefusal;
     error.kind = row->error_kind;
     std::string_view rest = row->cause;
     for (std::size_t open = 0; (open = rest.find('{')) != std::string_view::npos;) {
@@ -360,15 +360,16 @@ void ClientErrors::on_event(const Events& event) {
     const auto add = [&](std::string_view call, std::string_view error,
                          std::string_view partition = {}) {
         if (error.empty()) return;
-        if (call == "commit") failed_commits_[client].push_back(told_.size());
-        told_.push_back({{.client = client,
-                          .call = std::string(call),
-                          .error = std::string(error),
-                          .topic = std::string(partition.empty() ? partition : topic_of(partition)),
-                          .first = event.id},
-                         error == "REQUEST_TIMED_OUT"
-                             ? recorded_timeout(client, event.id, event.at)
-                             : sim::value_or(evictions_, client, Circumstance::kNone)});
+        if (call == "commit") failed_commits_[client].push_back(reported_.size());
+        reported_.push_back(
+            {{.client = client,
+              .call = std::string(call),
+              .error = std::string(error),
+              .topic = std::string(partition.empty() ? partition : topic_of(partition)),
+              .first = event.id},
+             error == "REQUEST_TIMED_OUT"
+                 ? recorded_timeout(client, event.id, event.at)
+                 : sim::value_or(evictions_, client, Circumstance::kNone)});
     };
     if (const auto* call = event.as<model::CallFailed>()) {
         add(call->call, call->error, call->partition);
@@ -402,7 +403,7 @@ void ClientErrors::on_event(const Events& event) {
         consumers_[std::string(joined->member)] = client;
         evictions_.erase(client);
         failed_commits_.erase(client);
-    } else if (const auto* invented = event.as<model::AnswerInvented>()) {
+    } else if (const auto* invented = event.as<model::ResponseInvented>()) {
         invented_.try_emplace({invented->peer, std::string(invented->error)}, event.id);
     }
 }
@@ -411,11 +412,11 @@ void ClientErrors::on_event(const Events& event) {
 /// only when it starts to rejoin. This function therefore goes back and marks the earlier failed
 /// commits as caused by the late poll().
 void ClientErrors::on_rebalance(const std::string& client,
-                                const model::ConsumerRebalanceBegan& fact) {
-    if (fact.reason != model::kPollTimeoutReason) return;
+                                const model::ConsumerRebalanceBegan& event) {
+    if (event.reason != model::kPollTimeoutReason) return;
     evictions_[client] = Circumstance::kPolledTooLate;
     for (const std::size_t each : failed_commits_[client])
-        told_[each].circumstance = Circumstance::kPolledTooLate;
+        reported_[each].circumstance = Circumstance::kPolledTooLate;
 }
 
 Circumstance ClientErrors::recorded_timeout(const std::string& client, sim::EventId failure,
@@ -495,9 +496,9 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
             known[{{error.client, error.call, error.error, error.topic}, circumstance}];
         if (!same) {
             add_cause(error, circumstance, run.setup(), settings_);
-            const auto* refusal = run.access_refusals().last_of(error.client, run.processes());
-            if (error.error == "SASL_AUTHENTICATION_FAILED" && refusal &&
-                refusal->resource.empty() && refusal->operation != "login")
+            const auto* rejection = run.access_rejections().last_of(error.client, run.processes());
+            if (error.error == "SASL_AUTHENTICATION_FAILED" && rejection &&
+                rejection->resource.empty() && rejection->operation != "login")
                 error.cause =
                     "the TLS handshake failed (SslAuthenticationException has no error code of its "
                     "own)";
@@ -507,7 +508,7 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
         }
         same->times += 1;
     };
-    for (const auto& [error, circumstance] : told_) count(error, circumstance);
+    for (const auto& [error, circumstance] : reported_) count(error, circumstance);
     const state::Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
@@ -527,7 +528,7 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     std::vector<ClientError> all;
     for (auto& [key, each] : by_cause) all.push_back(std::move(each));
     sim::stable_sort(
-        all, {}, [](const ClientError& each) { return std::pair(!each.is_refusal, each.first); });
+        all, {}, [](const ClientError& each) { return std::pair(!each.is_rejection, each.first); });
     return all;
 }
 

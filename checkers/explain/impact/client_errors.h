@@ -14,7 +14,7 @@
 #include "checkers/explain/impact/dynamic_settings.h"
 #include "checkers/explain/impact/outage_causes.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -46,9 +46,9 @@ public:
     using Events =
         EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
                 model::ProducerFailed, model::TransactionEnded, model::ProducerBatchRetried,
-                model::ConsumerRebalanceBegan, model::ConsumerRebalanceEnded, model::AnswerInvented,
-                model::ProducerTimedOut, model::GroupMemberRemoved, model::ConfigChanged,
-                model::FaultBegan>;
+                model::ConsumerRebalanceBegan, model::ConsumerRebalanceEnded,
+                model::ResponseInvented, model::ProducerTimedOut, model::GroupMemberRemoved,
+                model::ConfigChanged, model::FaultBegan>;
 
     /// Requires: `trace` outlives this object.
     explicit ClientErrors(const sim::Trace& trace) : trace_(trace) {}
@@ -61,12 +61,12 @@ public:
 
 private:
     /// One error of a call other than a send.
-    struct Told {
+    struct Reported {
         ClientError error;
         Circumstance circumstance;
     };
 
-    void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
+    void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& event);
     /// Returns the timeout that the producer has recorded at the time of a failure, or kNone.
     Circumstance recorded_timeout(const std::string& client, sim::EventId failure,
                                   sim::Instant at) const;
@@ -78,10 +78,10 @@ private:
 
     const sim::Trace& trace_;
     DynamicSettings settings_;
-    std::vector<Told> told_;
+    std::vector<Reported> reported_;
     /// The commits whose result the application waits for, by process and number.
     std::set<std::pair<std::string, std::int64_t>> awaited_commits_;
-    /// For each member, the indexes in `told_` of the commits that failed since the member last
+    /// For each member, the indexes in `reported_` of the commits that failed since the member last
     /// joined.
     std::map<std::string, std::vector<std::size_t>> failed_commits_;
     /// The reason why each consumer is out of its group, until it has rejoined.

@@ -4,9 +4,10 @@ namespace assize::checkers {
 
 void DynamicSettings::add(const model::ConfigChanged& change, sim::EventId event) {
     unknown_since_.erase(change.key);
-    const bool is_of_topic = change.resource_type == "topic";
-    auto& value = values_[{is_of_topic ? change.resource : "", change.key}][event] = change.value;
-    if (value && !is_of_topic && !change.resource.empty()) value->clear();
+    const bool concerns_topic = change.resource_type == "topic";
+    auto& value = values_[{concerns_topic ? change.resource : "", change.key}][event] =
+        change.value;
+    if (value && !concerns_topic && !change.resource.empty()) value->clear();
 }
 
 void DynamicSettings::add(const model::FaultBegan& fault, sim::EventId event) {

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

@@ -84,9 +84,9 @@ bool FaultTimes::separated(const std::string& one, const std::string& other, Tim
     });
 }
 
-bool FaultTimes::refuses(const std::string& node, TimeSpan span) const {
+bool FaultTimes::rejects(const std::string& node, TimeSpan span) const {
     return std::ranges::any_of(faults_, [&](const auto& each) {
-        return each.second.refusing.contains(node) &&
+        return each.second.rejecting.contains(node) &&
                overlap(each.second.span, span) * 2 >= span.length();
     });
 }

@@ -10,7 +10,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -35,7 +35,7 @@ public:
     /// both, for at least half of the span.
     bool separated(const std::string& one, const std::string& other, TimeSpan span) const;
     /// Returns true if a fault made a node refuse connections for at least half of the span.
-    bool refuses(const std::string& node, TimeSpan span) const;
+    bool rejects(const std::string& node, TimeSpan span) const;
     /// Returns the first time in `span` at which a fault was active, or Instant::never().
     sim::Instant first_active(TimeSpan span) const;
     /// Returns the start of a send whose event is at `at`. The time that the record seems to have
@@ -53,7 +53,7 @@ private:
     struct Fault {
         TimeSpan span;
         std::vector<std::vector<std::string>> sides;  // Empty unless the fault blocks all traffic.
-        std::set<std::string, std::less<>> refusing;
+        std::set<std::string, std::less<>> rejecting;
         std::vector<std::string> ring = {};  // Each of these reaches only its two neighbours.
     };
 

@@ -123,9 +123,10 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     count_by_verdict(run_impact, verdict);
     run_impact.impacts = impacts_of(run_impact, verdict);
     run_impact.client_errors = client_errors_.summarize(evidence);
-    std::ranges::move(find_refusals(evidence, run_impact), std::back_inserter(run_impact.impacts));
-    if (auto refused = find_refused_producers(run)) {
-        run_impact.impacts.push_back(std::move(*refused));
+    std::ranges::move(find_rejections(evidence, run_impact),
+                      std::back_inserter(run_impact.impacts));
+    if (auto rejected = find_rejected_producers(run)) {
+        run_impact.impacts.push_back(std::move(*rejected));
     }
     if (auto unstable = instability(run.setup())) {
         run_impact.impacts.push_back(std::move(*unstable));
@@ -134,7 +135,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.restarting_nodes = find_restart_loops(run.setup().nodes, run);
     run_impact.restarting_consumers = find_restart_loops(run.setup().consumers, run);
     run_impact.stopped_clients = find_stopped_clients(run, times_);
-    run_impact.refusals = run.access_refusals().all();
+    run_impact.rejections = run.access_rejections().all();
     std::ranges::move(find_access_impacts(verdict, run), std::back_inserter(run_impact.impacts));
     sort_worst_first(run_impact.impacts);
     return run_impact;

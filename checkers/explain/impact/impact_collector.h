@@ -18,7 +18,7 @@
 #include "checkers/properties/run_state.h"
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

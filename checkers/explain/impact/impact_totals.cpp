@@ -15,7 +15,7 @@
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/delivery/missing_batches.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -182,12 +182,12 @@ private:
         if (!isolation || !isolation->has_violation()) return;
         // With read_uncommitted, it is normal to read a record before it is committed. In that
         // case, count only the records whose transaction was aborted.
-        const bool is_promised = isolation->promise == Promise::kPromised || isolation->caveat;
+        const bool is_guaranteed = isolation->guaranteed == Guaranteed::kYes || isolation->caveat;
         add({.impact = Impact::kTorn,
-             .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
+             .records = is_guaranteed ? isolation->cases : exposure_of(*isolation, "aborted"),
              .of = exposure_of(*isolation, "delivered"),
-             .what = is_promised ? "records that consumers got, from aborted or open transactions"
-                                 : "records that consumers got, from aborted transactions",
+             .what = is_guaranteed ? "records that consumers got, from aborted or open transactions"
+                                   : "records that consumers got, from aborted transactions",
              .property = isolation->name});
     }
 
@@ -313,9 +313,9 @@ private:
     void find_stuck(const Progress& progress) {
         const PropertyVerdict* found = verdict_.find(progress.property);
         if (!found) return;
-        const bool is_unpromised =
-            found->status == Status::kUndecided && found->promise == Promise::kNone;
-        if (!found->has_violation() && !is_unpromised) return;
+        const bool is_not_guaranteed =
+            found->status == Status::kUndecided && found->guaranteed == Guaranteed::kNo;
+        if (!found->has_violation() && !is_not_guaranteed) return;
         std::string what(progress.what);
         if (!found->group.empty())
             what += fmt::format(" ({}group {})", found->cases > 1 ? "first: " : "", found->group);
@@ -337,12 +337,12 @@ using state::OffsetFate;
 using state::OffsetRow;
 
 /// Returns the text for DeletedUnread::limit.
-std::string_view limit_of(state::Logs::DeletedBy by) {
+std::string_view limit_of(state::WrittenBatches::DeletedBy by) {
     switch (by) {
-        case state::Logs::DeletedBy::kRetentionMs: return "retention.ms";
-        case state::Logs::DeletedBy::kRetentionBytes: return "retention.bytes";
-        case state::Logs::DeletedBy::kDeleteRecords: return "DeleteRecords";
-        case state::Logs::DeletedBy::kTopicDeletion: return "topic deletion";
+        case state::WrittenBatches::DeletedBy::kRetentionMs: return "retention.ms";
+        case state::WrittenBatches::DeletedBy::kRetentionBytes: return "retention.bytes";
+        case state::WrittenBatches::DeletedBy::kDeleteRecords: return "DeleteRecords";
+        case state::WrittenBatches::DeletedBy::kTopicDeletion: return "topic deletion";
     }
     return "?";
 }
@@ -363,7 +363,7 @@ using state::Send;
 
 /// Counts the non-transactional sends that failed with `error` before the first fault. A send was
 /// not rejected if it only waited in vain for a topic that was created later.
-std::int64_t refused_sends(const OutageEvidence& evidence, const ClientError& error) {
+std::int64_t rejected_sends(const OutageEvidence& evidence, const ClientError& error) {
     const Ledger& ledger = evidence.run.ledger();
     const sim::Instant created =
         evidence.outages.last_absence(error.topic + "-0", sim::Instant::origin()).to;
@@ -378,7 +378,7 @@ std::int64_t refused_sends(const OutageEvidence& evidence, const ClientError& er
     });
 }
 
-std::string told_in_words(const ClientError& error) {
+std::string reported_in_words(const ClientError& error) {
     return error.client + " got the error " + error.error + (error.cause.empty() ? "" : ": ") +
            error.cause;
 }
@@ -418,14 +418,14 @@ void sort_worst_first(std::vector<ImpactTotal>& impacts) {
 }
 
 std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
-    std::map<state::Logs::DeletedBy, std::int64_t> records;
+    std::map<state::WrittenBatches::DeletedBy, std::int64_t> records;
     const state::RecordIndex& record_index = ledger.record_index();
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t i = 0; i < record_index.partitions() && i < logs.size(); ++i) {
         if (logs[i].deletions.empty()) continue;
         record_index.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (!is_unread(ledger, row)) return;
-            if (const state::Logs::Deletion* deletion = logs[i].deletion_of(offset)) {
+            if (const state::WrittenBatches::Deletion* deletion = logs[i].deletion_of(offset)) {
                 records[deletion->by] += 1;
             }
         });
@@ -437,8 +437,8 @@ std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
     return all;
 }
 
-std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence,
-                                       const RunImpact& run_impact) {
+std::vector<ImpactTotal> find_rejections(const OutageEvidence& evidence,
+                                         const RunImpact& run_impact) {
     // The errors of consumers are stored under the empty key.
     std::map<std::string_view, ImpactTotal> by_error;
     std::set<std::string_view> consumers;
@@ -452,20 +452,20 @@ std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence,
         [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
     for (const ClientError& error : run_impact.client_errors) {
         if (error.call == "send") {
-            // The same error can have several entries, one for each cause. refused_sends() counts
+            // The same error can have several entries, one for each cause. rejected_sends() counts
             // the sends of all these entries, so use only the first entry, which is the earliest.
-            if (!error.is_refusal &&
+            if (!error.is_rejection &&
                 !counted.emplace(error.client, error.error, error.topic).second)
                 continue;
             const std::int64_t records =
-                error.is_refusal ? error.times : refused_sends(evidence, error);
+                error.is_rejection ? error.times : rejected_sends(evidence, error);
             if (records == 0) continue;
             add(error.error, {Impact::kRefused, records, run_impact.sent, "records sent", "",
-                              told_in_words(error)});
-        } else if (error.is_refusal && error.call == "poll" &&
+                              reported_in_words(error)});
+        } else if (error.is_rejection && error.call == "poll" &&
                    consumers.insert(error.client).second) {
-            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", told_in_words(error), "",
-                     ImpactUnit::kConsumers});
+            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", reported_in_words(error),
+                     "", ImpactUnit::kConsumers});
         }
     }
     std::vector<ImpactTotal> impacts;
@@ -473,13 +473,13 @@ std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence,
     return impacts;
 }
 
-std::optional<ImpactTotal> find_refused_producers(const RunState& run) {
+std::optional<ImpactTotal> find_rejected_producers(const RunState& run) {
     ImpactTotal impact{.impact = Impact::kRefused,
                        .records = 0,
                        .of = std::ssize(run.setup().producers),
                        .what = "producers"};
     for (const ProducerSetup& producer : run.setup().producers) {
-        auto why = why_producer_is_refused(producer, run);
+        auto why = why_producer_is_rejected(producer, run);
         if (why && ++impact.records == 1) impact.sentence = std::move(*why);
     }
     return impact.records > 0 ? std::optional(impact) : std::nullopt;
@@ -490,15 +490,16 @@ std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunSt
     for (const auto& [property, what] : {std::pair(Property::kAuthenticated, "logins"),
                                          std::pair(Property::kAuthorized, "decisions")}) {
         const PropertyVerdict* found = verdict.find(property);
-        if (found && found->has_violation() && found->promise == Promise::kNone && !found->caveat)
+        if (found && found->has_violation() && found->guaranteed == Guaranteed::kNo &&
+            !found->caveat)
             impacts.push_back(
                 {Impact::kStale, found->cases, exposure_of(*found, what), what, found->name, ""});
     }
     // Add one total for all rejected logins and requests. RunImpact::refusals lists their reasons.
-    if (const std::int64_t refused = run.access_refusals().count(); refused > 0) {
+    if (const std::int64_t rejected = run.access_rejections().count(); rejected > 0) {
         const std::int64_t all = exposure_of(verdict, Property::kAuthenticated, "connections") +
                                  exposure_of(verdict, Property::kAuthorized, "decisions");
-        impacts.push_back({Impact::kRefused, refused, std::max(all, refused),
+        impacts.push_back({Impact::kRefused, rejected, std::max(all, rejected),
                            "connections and requests", "", ""});
     }
     return impacts;
@@ -552,14 +553,14 @@ std::vector<TopicImpact> topic_impacts(const RunState& run,
         skipped[each.topic] += each.is_real ? 0 : each[RecordClass::kSkipped];
     for (const auto& [name, records] : skipped)
         topics[name].skipped = std::max(topics[name].skipped, records);
-    std::vector<TopicImpact> harmed;
+    std::vector<TopicImpact> affected;
     for (auto& [name, topic] : topics) {
         topic.topic = name;
         const std::int64_t records = topic.lost + topic.repeated_in_log + topic.processed_twice +
                                      topic.reordered + topic.skipped;
-        if (records > 0) harmed.push_back(std::move(topic));
+        if (records > 0) affected.push_back(std::move(topic));
     }
-    return harmed;
+    return affected;
 }
 
 }  // namespace assize::checkers

@@ -36,11 +36,12 @@ std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger);
 /// fault. Transactional sends are excluded from this second rule, because an ordinary abort makes
 /// them fail too. The list ends with the consumers that cannot read because of a setting.
 /// Requires: `run_impact` already has the sends and the client errors.
-std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence, const RunImpact& run_impact);
+std::vector<ImpactTotal> find_rejections(const OutageEvidence& evidence,
+                                         const RunImpact& run_impact);
 
 /// Returns the transactional producers that did not get a producer id. Returns std::nullopt if all
 /// producers got an id.
-std::optional<ImpactTotal> find_refused_producers(const RunState& run);
+std::optional<ImpactTotal> find_rejected_producers(const RunState& run);
 
 /// Returns the logins and requests that were rejected, and the logins and requests that were
 /// accepted after their permission had been revoked.

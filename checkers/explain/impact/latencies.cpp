@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr std::int64_t kExactDurationsMost = 4'096;
+constexpr std::int64_t kMaxExactDurations = 4'096;
 constexpr std::uint64_t kBucketsPerDoubling = 128;
 
 std::size_t bucket_of_duration(sim::Duration duration) {
@@ -27,7 +27,7 @@ sim::Duration middle_of_bucket(std::size_t bucket) {
     return sim::Duration::nanoseconds(static_cast<std::int64_t>(((2 * kept + 1) << dropped) / 2));
 }
 
-constexpr std::size_t kSampledSendsMost = 65'536;
+constexpr std::size_t kMaxSampledSends = 65'536;
 
 }  // namespace
 
@@ -35,7 +35,7 @@ void DurationCounts::add(sim::Duration duration, std::int64_t times) {
     CHECKER_ASSERT(duration >= sim::Duration::zero() && times >= 0, "no latency is negative");
     count_ += times;
     worst_ = std::max(worst_, duration);
-    if (count_ <= kExactDurationsMost) {
+    if (count_ <= kMaxExactDurations) {
         exact_.insert(exact_.end(), static_cast<std::size_t>(times), duration);
         return;
     }
@@ -133,7 +133,7 @@ void Latencies::on_event(const Events& event) {
 }
 
 void Flow::Sample::add(std::uint64_t first, std::uint64_t last, sim::Instant at) {
-    for (; last / step >= kSampledSendsMost; step *= 2) {
+    for (; last / step >= kMaxSampledSends; step *= 2) {
         for (std::size_t i = 0; 2 * i < times.size(); ++i) times[i] = times[2 * i];
         times.resize((times.size() + 1) / 2, sim::Instant::never());
     }
@@ -187,15 +187,15 @@ Flow::Reader& Flow::reader_of(const ConsumerSetup& consumer) {
     return readers_[consumer.membership ? "group " + consumer.membership->group : consumer.name];
 }
 
-template <class Fact>
-void Flow::on_read(Reader* reader, const Fact& fact, sim::Instant at) {
+template <class Payload>
+void Flow::on_read(Reader* reader, const Payload& event, sim::Instant at) {
     if (!reader) return;
-    std::int64_t& next = sim::entry_named(reader->next, fact.partition);
-    if (fact.offset < next) return;
-    next = fact.offset + 1;
+    std::int64_t& next = sim::entry_named(reader->next, event.partition);
+    if (event.offset < next) return;
+    next = event.offset + 1;
     reader->progress = {reader->progress.records + 1, at};
 
-    const auto send = parse_send_value(fact.value);
+    const auto send = parse_send_value(event.value);
     const auto found = send ? samples_.find(send->producer) : samples_.end();
     if (found == samples_.end()) return;
     const std::uint64_t number = send->number;

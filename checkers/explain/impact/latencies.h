@@ -14,7 +14,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -147,8 +147,8 @@ private:
 
     const Client& client_of(sim::ProcessId process);
     Reader& reader_of(const ConsumerSetup& consumer);
-    template <class Fact>
-    void on_read(Reader* reader, const Fact& fact, sim::Instant at);
+    template <class Payload>
+    void on_read(Reader* reader, const Payload& event, sim::Instant at);
     std::int64_t largest_lag();
     double per_second(const Progress& progress) const;
 

@@ -341,12 +341,12 @@ private:
     /// before the start of `first_client` does not count.
     void find_coordinator(OutageKind kind, const std::string& subject,
                           const std::string& first_client, const std::string& name) {
-        const bool is_of_group = kind == Kind::kNoGroupCoordinator;
-        const ReplicationKeys& keys = is_of_group ? kKeysOfGroups : kKeysOfTransactions;
+        const bool concerns_group = kind == Kind::kNoGroupCoordinator;
+        const ReplicationKeys& keys = concerns_group ? kKeysOfGroups : kKeysOfTransactions;
         const TopicSetup* topic = setup_.topic(keys.topic);
         if (!topic) return;
-        const std::string who = is_of_group ? "group " + subject : subject;
-        const std::string_view noun = is_of_group ? "coordinator" : "transaction coordinator";
+        const std::string who = concerns_group ? "group " + subject : subject;
+        const std::string_view noun = concerns_group ? "coordinator" : "transaction coordinator";
         const Outages::Partition* partition = outages.find(name);
         const TimeSpan before{times.start_of(first_client),
                               partition ? partition->states.front().since : run.now()};
@@ -374,7 +374,7 @@ private:
     void find_handovers() {
         std::map<std::pair<std::uint32_t, std::uint32_t>, const state::ReadSpan*> owners;
         for (const state::ReadSpan& next : ledger_.read_spans().all()) {
-            if (!next.is_of_group() || next.assigned == state::kNoEvent) continue;
+            if (!next.concerns_group() || next.assigned == state::kNoEvent) continue;
             const auto* last = std::exchange(owners[{next.group, next.partition}], &next);
             last ? find_handover(*last, times.of(next.assigned)) : find_first_owner(next);
         }

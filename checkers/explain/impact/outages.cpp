@@ -85,46 +85,47 @@ const Outages::Partition* Outages::find(std::string_view name) const {
     return found == partitions_.end() ? nullptr : &found->second;
 }
 
-void Outages::on_view(const model::PartitionChanged& fact, const sim::Event& event) {
+void Outages::on_view(const model::PartitionChanged& payload, const sim::Event& event) {
     const ProcessHistory::Process& leader =
-        run_.processes().find(fact.leader ? run_.setup().node_name(*fact.leader) : "");
+        run_.processes().find(payload.leader ? run_.setup().node_name(*payload.leader) : "");
     if (leader.alive) {
-        on({.broker = model::BrokerId(*fact.leader),
-            .topic_id = fact.topic_id,
-            .leader_epoch = model::LeaderEpoch(fact.leader_epoch),
-            .partition_epoch = model::PartitionEpoch(fact.partition_epoch),
+        on({.broker = model::BrokerId(*payload.leader),
+            .topic_id = payload.topic_id,
+            .leader_epoch = model::LeaderEpoch(payload.leader_epoch),
+            .partition_epoch = model::PartitionEpoch(payload.partition_epoch),
             .start_offset = model::Offset(0),
             .replicas = {},
             .isr = {},
             .min_isr = 0},
            event, *leader.id);
     }
-    Partition* partition = find(event, fact.topic_id);
+    Partition* partition = find(event, payload.topic_id);
     if (!partition) return;
     partition->leaders.clear();
     if (leader.alive) {
         partition->leaders.insert(*leader.id);
         partition->states.push_back(
-            {event.at, *fact.leader, fact.replicas, fact.isr, fact.min_isr});
+            {event.at, *payload.leader, payload.replicas, payload.isr, payload.min_isr});
     }
     update(*partition);
 }
 
-void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process) {
-    Partition* partition = find(event, fact.topic_id);
+void Outages::on(const model::BecameLeader& payload, const sim::Event& event,
+                 sim::ProcessId process) {
+    Partition* partition = find(event, payload.topic_id);
     if (!partition) {
         const auto name = led_partition_of(event);
         if (!name) return;
         // The topic is new, or was recreated with the same name.
         partition = &partitions_[*name];
         partition->name = run_.trace().name(*name);
-        partition->topic_id = fact.topic_id;
-        note_existence(partition->name, fact.topic_id);
+        partition->topic_id = payload.topic_id;
+        note_existence(partition->name, payload.topic_id);
         partition->leaders.clear();
         partition->last_leader.reset();
         partition->leader_epoch = -1;
     }
-    const std::int32_t epoch = fact.leader_epoch.value();
+    const std::int32_t epoch = payload.leader_epoch.value();
     if (epoch > partition->leader_epoch) {
         const std::string_view label = partition->name;
         const bool is_replaced = partition->last_leader != process || !runs_any(partition->leaders);
@@ -133,14 +134,14 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::
             if (faults_.is_before_faults(event.id)) calm_elections_ += 1;
         }
         const std::string key =
-            fmt::format("{}-{}", fact.topic_id, label.substr(label.rfind('-') + 1));
+            fmt::format("{}-{}", payload.topic_id, label.substr(label.rfind('-') + 1));
         partition->unclean_elections += unclean_.contains({key, epoch}) ? 1 : 0;
         if (is_replaced) partition->uncommitted_end = -1;
         partition->leader_epoch = epoch;
         partition->last_leader = process;
-        partition->states.push_back({event.at, fact.broker.value(),
-                                     numbers_of_brokers(fact.replicas),
-                                     numbers_of_brokers(fact.isr), fact.min_isr});
+        partition->states.push_back({event.at, payload.broker.value(),
+                                     numbers_of_brokers(payload.replicas),
+                                     numbers_of_brokers(payload.isr), payload.min_isr});
     }
     partition->leaders.insert(process);
     update(*partition);
@@ -259,13 +260,14 @@ TimeSpan Outages::last_absence(std::string_view partition, sim::Instant at) cons
     return absence;
 }
 
-void Outages::on_deleted(const model::TopicDeleted& fact) {
+void Outages::on_deleted(const model::TopicDeleted& event) {
     for (auto& [partition, all] : existences_) {
-        if (topic_of(partition) == fact.topic && all.back().topic_id == fact.topic_id)
+        if (topic_of(partition) == event.topic && all.back().topic_id == event.topic_id)
             all.back().span.to = std::min(all.back().span.to, run_.now());
     }
     for (auto& [name_id, partition] : partitions_) {
-        if (topic_of(partition.name) != fact.topic || partition.topic_id != fact.topic_id) continue;
+        if (topic_of(partition.name) != event.topic || partition.topic_id != event.topic_id)
+            continue;
         partition.topic_id.clear();  // Later events must not match this partition.
         partition.leaders.clear();
         update(partition);

@@ -14,7 +14,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/properties/run_state.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -161,15 +161,15 @@ private:
 
     void note_existence(const std::string& partition, std::string_view topic_id);
     Partition* find(const sim::Event& event, std::string_view topic_id);
-    void on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process);
-    void on_view(const model::PartitionChanged& fact, const sim::Event& event);
+    void on(const model::BecameLeader& payload, const sim::Event& event, sim::ProcessId process);
+    void on_view(const model::PartitionChanged& payload, const sim::Event& event);
     void on_isr(const Events& event);
     void on_log(const Events& event);
     void on_end_of_lead(const Events& event);
     void on_controller(const Events& event);
     void on_group(const Events& event);
     void on_process(const Events& event);
-    void on_deleted(const model::TopicDeleted& fact);
+    void on_deleted(const model::TopicDeleted& event);
     void update(Partition& partition);
     bool runs_any(const std::set<sim::ProcessId>& processes) const;
 

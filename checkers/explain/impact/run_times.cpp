@@ -19,7 +19,7 @@ void RunTimes::on_event(const Events& event) {
     if (const auto* send = event.as<model::SendInvoked>(); send && send->buffered_ms > 0)
         buffered_.try_emplace(event.any().last_id(), event.id, send->buffered_ms);
     if (event.as<model::ProducerBatchRetried>() || event.as<model::ProducerFailed>() ||
-        event.as<model::ClientRefused>() || event.as<model::LoginFailed>() ||
+        event.as<model::ClientRejected>() || event.as<model::LoginFailed>() ||
         event.as<model::ClientWaited>() || event.as<model::BrokerRegistrationFailed>())
         return on_failure(event);
     if (const auto* change = event.as<model::TransactionStateChanged>();
@@ -88,7 +88,7 @@ const std::vector<TimeSpan>& RunTimes::without_id(const std::string& producer) c
 
 void RunTimes::on_failure(const Events& event) {
     // Rejections of a client that are at most this far apart count as one series of retries.
-    constexpr sim::Duration kBetweenRejectionsMost = sim::Duration::seconds(5);
+    constexpr sim::Duration kMaxBetweenRejections = sim::Duration::seconds(5);
     constexpr sim::Duration kBackoffAfterRejection = sim::Duration::seconds(1);
     const auto found = processes_.find(run_.trace().name(event.emitter->process));
     if (found == processes_.end()) return;
@@ -113,9 +113,10 @@ void RunTimes::on_failure(const Events& event) {
                                  wait->timed_out,
                                  event.id});
     } else if (!process.rejections.empty() &&
-               event.at - process.rejections.back().span.to <= kBetweenRejectionsMost) {
+               event.at - process.rejections.back().span.to <= kMaxBetweenRejections) {
         process.rejections.back().span.to = event.at + kBackoffAfterRejection;
-    } else if (const AccessRefusal* why = run_.access_refusals().last_of(name, run_.processes())) {
+    } else if (const AccessRejection* why =
+                   run_.access_rejections().last_of(name, run_.processes())) {
         process.rejections.push_back({{event.at, event.at + kBackoffAfterRejection},
                                       name + " had no access: " + why->reason,
                                       false,

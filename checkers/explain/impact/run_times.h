@@ -12,7 +12,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/properties/run_state.h"
 #include "checkers/state/packed_vector.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/sentence.h"
 #include "sim/trace.h"
 
@@ -29,7 +29,7 @@ public:
         EventOf<model::SendInvoked, model::SendEnded, model::BatchAppended, model::RecordDelivered,
                 model::RecordProcessed, model::RecordTransformed, model::PartitionAssigned,
                 model::PartitionRevoked, model::TransactionEndBegan, model::TransactionEnded,
-                model::ClientRefused, model::LoginFailed, model::ClientWaited,
+                model::ClientRejected, model::LoginFailed, model::ClientWaited,
                 model::BrokerRegistrationFailed, model::ProducerBatchRetried, model::ProducerFailed,
                 model::ProducerIdObtained, model::TransactionStateChanged, model::OffsetCommitBegan,
                 model::OffsetCommitEnded, model::ConsumerRebalanceBegan, model::FaultBegan>>;
@@ -40,7 +40,7 @@ public:
         sim::Sentence text;  // "broker-1 was down (crashed)"
         bool is_in_order;    // True if the process exited normally.
         std::string process = {};
-        std::string resource = {};  // For a rejection, see AccessRefusal::resource.
+        std::string resource = {};  // For a rejection, see AccessRejection::resource.
     };
 
     /// A wait for a server that a simulated client has recorded (see model::ClientWaited).

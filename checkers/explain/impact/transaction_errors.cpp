@@ -29,7 +29,7 @@ using Applied = std::optional<bool>;
 
 /// Limits the search that matches a commit request with the coordinator's write. The search looks
 /// past at most this many commits from other group members.
-constexpr std::size_t kCommitsInBetweenMost = 50;
+constexpr std::size_t kMaxCommitsInBetween = 50;
 
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
@@ -54,8 +54,8 @@ Applied was_done(const Transaction& transaction, const TransactionTally& tally) 
     if (tally.is_committed()) return is_commit;
     // If the request to abort was rejected, an aborted transaction does not prove that the request
     // took effect. A coordinator or a new producer may have aborted the transaction earlier.
-    const bool is_refused = transaction.outcome == model::TransactionOutcome::kRefused;
-    if (tally.is_aborted() && (is_commit || !is_refused)) return !is_commit;
+    const bool is_rejected = transaction.outcome == model::TransactionOutcome::kRefused;
+    if (tally.is_aborted() && (is_commit || !is_rejected)) return !is_commit;
     return std::nullopt;
 }
 
@@ -67,7 +67,7 @@ const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, st
     const auto is_open = [&](const CommitRequest& each) {
         return each.ended == kNoEvent || each.ended > written;
     };
-    for (std::size_t i = index - std::min(index, kCommitsInBetweenMost);
+    for (std::size_t i = index - std::min(index, kMaxCommitsInBetween);
          i < requests.size() && requests[i].began < written; ++i) {
         const CommitRequest& other = requests[i];
         if (i != index && other.offset == own.offset && is_open(other) &&
@@ -85,12 +85,12 @@ Applied was_committed(const state::Commits::OfPartition& commits, std::size_t in
     const std::vector<CommittedOffset>& written = commits.written;
     Applied applied = false;
     auto next = std::ranges::upper_bound(written, request.began, {}, &CommittedOffset::written);
-    for (std::size_t i = 0; i < kCommitsInBetweenMost && next != written.end(); ++i, ++next) {
+    for (std::size_t i = 0; i < kMaxCommitsInBetween && next != written.end(); ++i, ++next) {
         if (next->offset != request.offset) continue;
         const auto* other =
             request.ok() ? nullptr : other_writer(commits.requests, index, next->written);
         if (!other) return true;
-        if (!other->ok() && !request.refused()) applied = std::nullopt;
+        if (!other->ok() && !request.rejected()) applied = std::nullopt;
     }
     return applied;
 }
@@ -148,7 +148,7 @@ private:
             for (std::uint32_t number = 0; number < sends.size(); ++number) {
                 const Send& send = sends[number];
                 if (!send.has_ended) continue;
-                add("send", to_string(send.told), send.error,
+                add("send", to_string(send.reported), send.error,
                     was_written(ledger_, {producer, number}));
             }
         }

@@ -150,7 +150,7 @@ void Disturbances::on_event(const Events& event) {
         const auto* failed = event.as<model::ProducerFailed>();
         if (failed ? failed->fatal : event.as<model::CallFailed>()->error != "REQUEST_TIMED_OUT")
             add("an error of", failed ? Disturbance::kEndless : Disturbance::kAllSteps);
-    } else if (!std::exchange(has_refused_, true)) {
+    } else if (!std::exchange(has_rejected_, true)) {
         add("a quota or a denied access at", Disturbance::kEndless);
     }
 }
@@ -167,10 +167,11 @@ void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event)
     found.action = fault.action;
     const auto targets = names_in(fault.targets);
     const bool is_stop = fault.action == "shut_down" || fault.action == "crash";
-    const bool is_of_process =
+    const bool concerns_process =
         fault.area == model::FaultArea::kDeath || fault.area == model::FaultArea::kPause;
     if (fault.area == model::FaultArea::kDeath) stopping_.insert(targets.begin(), targets.end());
-    if (is_of_process && std::ranges::none_of(targets, [&](auto& n) { return setup.is_node(n); })) {
+    if (concerns_process &&
+        std::ranges::none_of(targets, [&](auto& n) { return setup.is_node(n); })) {
         found.clients = targets;
     } else if (is_stop || fault.action == "reassign") {
         const bool is_orderly =

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/outage_causes.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 
 namespace assize::checkers {
 
@@ -43,7 +43,7 @@ public:
         EventOf<sim::ProcessStarted, sim::ProcessDied, sim::FrameCorrupted, model::FaultBegan,
                 model::FaultEnded, model::BecameLeader, model::IsrCommitted,
                 model::IsrChangeReverted, model::ControllerActivated, model::LogDirectoryFailed,
-                model::QuotaCharged, model::ClientRefused, model::LoginFailed,
+                model::QuotaCharged, model::ClientRejected, model::LoginFailed,
                 model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
@@ -65,7 +65,7 @@ private:
     std::map<std::string, std::size_t> catching_up_;
     std::string controller_;
     bool has_reassigned_ = false;
-    bool has_refused_ = false;
+    bool has_rejected_ = false;
 };
 
 /// The periods in which the disturbances of a run allow one client to wait.

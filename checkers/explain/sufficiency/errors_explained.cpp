@@ -66,7 +66,8 @@ void ErrorsExplained::on_event(const Events& event) {
         event.as<model::TransactionCoordinatorUnloaded>())
         return on_coordinator(event);
     if (const auto* fault = event.as<model::FaultBegan>()) grounds_ |= grounds_of_fault(*fault);
-    if (event.as<model::AnswerInvented>() || event.as<sim::FrameCorrupted>()) grounds_ |= kByDamage;
+    if (event.as<model::ResponseInvented>() || event.as<sim::FrameCorrupted>())
+        grounds_ |= kByDamage;
     if (const auto* changed = event.as<model::TransactionStateChanged>())
         return on_transaction(*changed, event);
     if (!event.emitter) return;
@@ -87,27 +88,27 @@ void ErrorsExplained::on_event(const Events& event) {
         unexplained_.push_back({client, error, !failed, event.id, needs});
 }
 
-void ErrorsExplained::on_transaction(const model::TransactionStateChanged& fact,
+void ErrorsExplained::on_transaction(const model::TransactionStateChanged& payload,
                                      const Events& event) {
-    TransactionalId& id = ids_[std::string(fact.transactional_id)];
-    if (fact.reason == model::kProducerStartedReason ||
-        fact.reason == model::kProducerRestartedReason)
+    TransactionalId& id = ids_[std::string(payload.transactional_id)];
+    if (payload.reason == model::kProducerStartedReason ||
+        payload.reason == model::kProducerRestartedReason)
         id.starts.push_back(event.id);
-    if (fact.reason == model::kTransactionTimeoutReason) {
+    if (payload.reason == model::kTransactionTimeoutReason) {
         // The coordinator's decision counts only if the timeout was due. The coordinator measures
         // the time with its wall clock, which may differ from the clock of its predecessor.
         const auto is_off = [](const NodeSetup& node) {
             return node.clock_ahead != sim::Duration::zero() || node.clock_drift_ppb != 0;
         };
-        const sim::Duration timeout = sim::Duration::milliseconds(fact.timeout_ms - 1);
+        const sim::Duration timeout = sim::Duration::milliseconds(payload.timeout_ms - 1);
         if (!id.open_since || *id.open_since + timeout <= event.at ||
             std::ranges::any_of(run_.setup().nodes, is_off))
             id.timed_out = event.id;
     }
-    if (fact.coordinator_epoch < id.coordinator_epoch) return;
-    id.coordinator_epoch = fact.coordinator_epoch;
-    if (fact.to == "Ongoing" && !id.open_since) id.open_since = event.at;
-    if (fact.to.starts_with("Complete")) id.open_since.reset();
+    if (payload.coordinator_epoch < id.coordinator_epoch) return;
+    id.coordinator_epoch = payload.coordinator_epoch;
+    if (payload.to == "Ongoing" && !id.open_since) id.open_since = event.at;
+    if (payload.to.starts_with("Complete")) id.open_since.reset();
 }
 
 // A coordinator compares a request with the state in its memory, and does not check that it still
@@ -130,7 +131,7 @@ void ErrorsExplained::on_coordinator(const Events& event) {
         };
         if (std::ranges::none_of(kGroundsOfErrors, is_fencing)) return;
         for (const auto& [key, epoch] : loaded_) {
-            if (key.first == broker && epoch < newest_[key.second]) outdated_refusal_ = event.id;
+            if (key.first == broker && epoch < newest_[key.second]) outdated_rejection_ = event.id;
         }
     }
 }
@@ -154,7 +155,7 @@ unsigned ErrorsExplained::grounds_of(const std::string& client) const {
     const std::vector<sim::EventId>& starts = id->second.starts;
     const sim::EventId started = started_.at(client);
     if (starts.end() - std::ranges::lower_bound(starts, started) > 1 ||
-        id->second.timed_out > started || outdated_refusal_ > started)
+        id->second.timed_out > started || outdated_rejection_ > started)
         grounds |= kByFencing;
     // Below transaction.version 2, a coordinator fences the producer even if it cannot write the
     // abort. No event shows that, so it is enough that the coordinator had a reason.
@@ -172,44 +173,44 @@ unsigned ErrorsExplained::grounds_of(const std::string& client) const {
 void ErrorsExplained::finish(const std::vector<ClientError>& errors,
                              std::vector<Findings>& all) const {
     for (const Unexplained& each : unexplained_) {
-        const auto is_refusal = [&](const ClientError& error) {
-            return error.is_refusal && error.client == each.client && error.error == each.error;
+        const auto is_rejection = [&](const ClientError& error) {
+            return error.is_rejection && error.client == each.client && error.error == each.error;
         };
-        if (std::ranges::any_of(errors, is_refusal)) continue;
+        if (std::ranges::any_of(errors, is_rejection)) continue;
         std::vector<std::string_view> grounds;
         for (std::size_t i = std::size(kNamesOfGrounds); i-- > 0;) {
             if (each.needs >> i & 1) grounds.push_back(kNamesOfGrounds[i]);
         }
-        PropertyVerdict told;
-        told.summary =
+        PropertyVerdict description;
+        description.summary =
             fmt::format("{} failed with {}, but nothing happened that can cause this error",
                         each.client, each.error);
-        told.expected = fmt::format("one of these causes: {}", fmt::join(grounds, "; "));
-        told.observed = "none of them";
-        told.witness = {{each.event, "violated here"}};
+        description.expected = fmt::format("one of these causes: {}", fmt::join(grounds, "; "));
+        description.observed = "none of them";
+        description.witness = {{each.event, "violated here"}};
         Scope scope{.client = each.client};
         const ConsumerSetup* consumer = run_.setup().consumer(each.client);
         const ProducerSetup* producer = run_.setup().producer(each.client);
         if (consumer && consumer->membership) scope.group = consumer->membership->group;
         if (producer) scope.transactional_id = producer->transactional_id;
-        if (each.is_of_poll && each.error == "CORRUPT_MESSAGE") {
+        if (each.concerns_poll && each.error == "CORRUPT_MESSAGE") {
             // No fault has damaged the batch, so a broker has stored or recovered it like that.
-            told.summary = fmt::format(
+            description.summary = fmt::format(
                 "{} got a corrupt batch, but no fault has damaged a log or "
                 "a message",
                 each.client);
             findings_of(Property::kLogIntegrity, all)
                 .violations.push_back({Anomaly::kLocalInvariant, std::move(scope), each.event,
-                                       describe_as(std::move(told))});
+                                       describe_as(std::move(description))});
             continue;
         }
-        const Property property = !each.is_of_poll      ? Property::kTransactionProtocol
+        const Property property = !each.concerns_poll   ? Property::kTransactionProtocol
                                   : scope.group.empty() ? Property::kConsumersCatchUp
                                                         : Property::kGroupProtocol;
         findings_of(property, all)
             .violations.push_back(
-                {each.is_of_poll ? Anomaly::kConsumerBehind : Anomaly::kTransactionInvariant,
-                 std::move(scope), each.event, describe_as(std::move(told))});
+                {each.concerns_poll ? Anomaly::kConsumerBehind : Anomaly::kTransactionInvariant,
+                 std::move(scope), each.event, describe_as(std::move(description))});
     }
 }
 

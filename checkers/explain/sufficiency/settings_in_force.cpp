@@ -32,51 +32,53 @@ void SettingsInForce::on_event(const Events& event) {
     const auto* batch = event.as<model::BatchAppended>();
     const auto* metadata = event.as<model::MetadataApplied>();
     const auto* znode = event.as<model::ConfigZnodeApplied>();
-    const auto* answer = event.as<model::OperatorAnswered>();
+    const auto* response = event.as<model::OperatorRequestEnded>();
     for (Change& each : changes_) {
-        const model::ConfigChanged& fact = each.fact;
-        if (changed && changed->resource == fact.resource && changed->key == fact.key) {
+        const model::ConfigChanged& payload = each.payload;
+        if (changed && changed->resource == payload.resource && changed->key == payload.key) {
             each.span.to = std::min(each.span.to, event.at);
-        } else if (metadata && metadata->end > fact.offset) {
+        } else if (metadata && metadata->end > payload.offset) {
             // A record of a later epoch may have replaced the change in the metadata log.
-            if (each.applied.empty()) each.is_committed = metadata->epoch == fact.epoch;
+            if (each.applied.empty()) each.is_committed = metadata->epoch == payload.epoch;
             each.applied.emplace(metadata->node, event.at);
-        } else if (znode && znode->resource == fact.resource && znode->zxid >= fact.offset) {
+        } else if (znode && znode->resource == payload.resource && znode->zxid >= payload.offset) {
             each.applied.emplace(znode->broker, event.at);
-        } else if (answer && run.setup().has_zookeeper() && answer->action.starts_with("alter_")) {
+        } else if (response && run.setup().has_zookeeper() &&
+                   response->action.starts_with("alter_")) {
             // Brokers are notified by a second write, which a failed request may not have made.
-            each.is_committed |= answer->error.empty() && event.at - each.span.from < kNoticedWait;
-        } else if (batch && batch->origin == model::AppendedBy::kClient && each.is_of_topic &&
-                   event.at < each.span.to && forbids_batch(fact, *batch)) {
+            each.is_committed |=
+                response->error.empty() && event.at - each.span.from < kNoticedWait;
+        } else if (batch && batch->origin == model::AppendedBy::kClient && each.concerns_topic &&
+                   event.at < each.span.to && forbids_batch(payload, *batch)) {
             const auto partition = partition_of(event);
-            if (partition && topic_of(run.trace().name(*partition)) == fact.resource)
+            if (partition && topic_of(run.trace().name(*partition)) == payload.resource)
                 each.ignored.insert_or_assign(batch->broker, event.at);
         }
     }
     if (!changed || evidence_.faults.is_before_faults(event.id)) return;
     // The settings with which a topic is created are no change.
-    const bool is_of_topic = changed->resource_type == "topic";
-    if (is_of_topic ? evidence_.outages.find(changed->resource + "-0") != nullptr
-                    : changed->resource_type == "broker")
-        changes_.push_back({*changed, is_of_topic, event.id, {event.at, sim::Instant::never()}});
+    const bool concerns_topic = changed->resource_type == "topic";
+    if (concerns_topic ? evidence_.outages.find(changed->resource + "-0") != nullptr
+                       : changed->resource_type == "broker")
+        changes_.push_back({*changed, concerns_topic, event.id, {event.at, sim::Instant::never()}});
 }
 
 std::string SettingsInForce::how_ignored(const Change& change, std::int32_t broker,
                                          TimeSpan calm) const {
-    const model::ConfigChanged& fact = change.fact;
+    const model::ConfigChanged& event = change.payload;
     if (!change.applied.contains(broker) || change.applied.at(broker) > calm.from)
         return "had not received it";
-    if (change.span.to <= calm.from || !change.is_of_topic) return "";
+    if (change.span.to <= calm.from || !change.concerns_topic) return "";
     const auto* ignored = sim::lookup(change.ignored, broker);
     if (ignored && *ignored > calm.from) return "still appended batches that the setting forbids";
-    if (fact.key != "min.insync.replicas" || !fact.value) return "";
+    if (event.key != "min.insync.replicas" || !event.value) return "";
     for (const auto& [id, partition] : evidence_.outages.partitions()) {
         const Outages::State& state = partition.state_at(calm.from);
-        if (topic_of(partition.name) != fact.resource || state.leader != broker) continue;
+        if (topic_of(partition.name) != event.resource || state.leader != broker) continue;
         // Only a leader reports the value that it uses.
         if (state.led_until <= calm.from) continue;
         // A leader needs at most all replicas. After a reassignment, only the ISR is up to date.
-        const std::int64_t wanted = std::atoll(fact.value->c_str());
+        const std::int64_t wanted = std::atoll(event.value->c_str());
         const auto least = std::min({wanted, std::ssize(state.replicas), std::ssize(state.isr)});
         if (state.since <= calm.from && (state.min_isr > wanted || state.min_isr < least))
             return fmt::format("still led {} with the value {}", partition.name, state.min_isr);
@@ -89,9 +91,9 @@ void SettingsInForce::finish(const Disturbances& disturbances, Findings& finding
     const RunState& run = evidence_.run;
     const Allowance allowance(disturbances, run.setup(), Allowance::Role::kNode, {});
     for (const Change& change : changes_) {
-        const model::ConfigChanged& fact = change.fact;
+        const model::ConfigChanged& event = change.payload;
         if (!change.is_committed ||
-            run.partition_history().deleted_topics().contains(fact.resource))
+            run.partition_history().deleted_topics().contains(event.resource))
             continue;
         // Prefer a time at which the value was current, because its effects can then be checked.
         TimeSpan calm =
@@ -101,26 +103,26 @@ void SettingsInForce::finish(const Disturbances& disturbances, Findings& finding
         if (calm.length() <= kTimeToBind) continue;
         calm.from = calm.from + kTimeToBind;
         for (const NodeSetup& node : run.setup().nodes) {
-            const bool is_meant = change.is_of_topic || fact.resource.empty() ||
-                                  fact.resource == std::to_string(node.id);
+            const bool is_meant = change.concerns_topic || event.resource.empty() ||
+                                  event.resource == std::to_string(node.id);
             // A broker takes some time to start and to stop, and is not reachable meanwhile.
             const TimeSpan near{change.span.from - kOrdinaryWait, calm.from + kOrdinaryWait};
             if (!node.is_broker || !is_meant || evidence_.times.absence_of(node.name, near))
                 continue;
             const std::string how = how_ignored(change, node.id, calm);
             if (how.empty()) continue;
-            PropertyVerdict told;
-            told.summary = fmt::format("{} was changed at {}, but at {} {} {}", fact.key,
-                                       in_ms(change.span.from, evidence_.run),
-                                       in_ms(calm.from, evidence_.run), node.name, how);
-            told.expected = fmt::format("{}={} on each reachable broker", fact.key,
-                                        fact.value.value_or("its default"));
-            told.observed = fmt::format("{} {}", node.name, how);
-            told.witness = {{change.event, "the setting is changed"}};
+            PropertyVerdict description;
+            description.summary = fmt::format("{} was changed at {}, but at {} {} {}", event.key,
+                                              in_ms(change.span.from, evidence_.run),
+                                              in_ms(calm.from, evidence_.run), node.name, how);
+            description.expected = fmt::format("{}={} on each reachable broker", event.key,
+                                               event.value.value_or("its default"));
+            description.observed = fmt::format("{} {}", node.name, how);
+            description.witness = {{change.event, "the setting is changed"}};
             findings.violations.push_back({Anomaly::kRoleInvariant,
                                            {.node = node.name},
                                            run.last_event(),
-                                           describe_as(std::move(told))});
+                                           describe_as(std::move(description))});
         }
     }
 }

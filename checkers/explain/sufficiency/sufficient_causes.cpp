@@ -83,30 +83,31 @@ void SufficientCauses::check(const Wait& wait, const Allowance& allowance,
     if (excess.length() <= usual + busy) return;
 
     const sim::EventId ended = evidence_.times.first_at(wait.span.to);
-    PropertyVerdict told;
-    told.witness = {{evidence_.times.first_at(wait.span.from), "the stall begins"},
-                    {ended, "the stall ends"}};
+    PropertyVerdict description;
+    description.witness = {{evidence_.times.first_at(wait.span.from), "the stall begins"},
+                           {ended, "the stall ends"}};
     std::string cause = "no fault explains that";
-    told.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(usual + busy));
+    description.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(usual + busy));
     const Allowance::Period* period = allowance.period_before(excess.to);
     if (period && period->span.to > wait.span.from) {
         const sim::Duration allowed = wait.length() - excess.length() + usual + busy;
         cause = fmt::format("{} and the timeouts in force, such as {}, explain at most {} ms",
                             period->cause->name, allowance.timeout_for(period->steps, allowed),
                             sim::whole_ms(allowed));
-        told.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(allowed));
+        description.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(allowed));
     }
-    if (period) told.witness.push_back({period->cause->event, "the last possible cause"});
-    keep_few(told.witness);
-    told.summary = fmt::format("{} could not {} {} for {} ms, but {}", wait.client,
-                               reads ? "read" : "write to", wait.partition,
-                               sim::whole_ms(wait.length()), cause);
-    told.observed = fmt::format("no progress from {} to {}", in_ms(wait.span.from, evidence_.run),
-                                in_ms(wait.span.to, evidence_.run));
+    if (period) description.witness.push_back({period->cause->event, "the last possible cause"});
+    keep_few(description.witness);
+    description.summary = fmt::format("{} could not {} {} for {} ms, but {}", wait.client,
+                                      reads ? "read" : "write to", wait.partition,
+                                      sim::whole_ms(wait.length()), cause);
+    description.observed =
+        fmt::format("no progress from {} to {}", in_ms(wait.span.from, evidence_.run),
+                    in_ms(wait.span.to, evidence_.run));
     Scope scope{.partition = wait.partition, .client = wait.of->processes.front()};
     scope.group = reads ? wait.of->subject : "";
     findings.violations.push_back({reads ? Anomaly::kConsumerBehind : Anomaly::kLateSend,
-                                   std::move(scope), ended, describe_as(std::move(told))});
+                                   std::move(scope), ended, describe_as(std::move(description))});
 }
 
 }  // namespace assize::checkers

@@ -22,7 +22,7 @@ class ErrorsExplained {
 public:
     using Events =
         EventOf<model::RequestTimedOut, sim::ProcessStarted, sim::FrameCorrupted, model::FaultBegan,
-                model::AnswerInvented, model::TransactionStateChanged,
+                model::ResponseInvented, model::TransactionStateChanged,
                 model::TransactionCoordinatorLoaded, model::TransactionCoordinatorUnloaded,
                 model::MessageSent, model::ProducerFailed, model::CallFailed>;
 
@@ -38,7 +38,7 @@ private:
     struct Unexplained {
         std::string client;
         std::string error;
-        bool is_of_poll;
+        bool concerns_poll;
         sim::EventId event;
         unsigned needs;
     };
@@ -50,7 +50,7 @@ private:
         sim::EventId timed_out{0};
     };
 
-    void on_transaction(const model::TransactionStateChanged& fact, const Events& event);
+    void on_transaction(const model::TransactionStateChanged& payload, const Events& event);
     void on_coordinator(const Events& event);
     unsigned grounds_of(const std::string& client) const;
 
@@ -64,7 +64,7 @@ private:
     /// The epoch that each broker has loaded. The entry of a broker that resigns only after it was
     /// replaced remains, because its responses may still wait to be sent.
     std::map<std::pair<Life, std::string>, std::int32_t> loaded_;
-    sim::EventId outdated_refusal_{0};  // The last refusal by a replaced coordinator.
+    sim::EventId outdated_rejection_{0};  // The last refusal by a replaced coordinator.
     std::vector<Unexplained> unexplained_;
 };
 
@@ -72,8 +72,8 @@ private:
 /// time. Source: docs/kafka/invariants.md#changed-settings.
 class SettingsInForce {
 public:
-    using Events = EventOf<model::ConfigChanged, model::OperatorAnswered, model::MetadataApplied,
-                           model::ConfigZnodeApplied, model::BatchAppended>;
+    using Events = EventOf<model::ConfigChanged, model::OperatorRequestEnded,
+                           model::MetadataApplied, model::ConfigZnodeApplied, model::BatchAppended>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
     explicit SettingsInForce(const OutageEvidence& evidence) : evidence_(evidence) {}
@@ -83,8 +83,8 @@ public:
 
 private:
     struct Change {
-        model::ConfigChanged fact;  // `resource_type` is not valid.
-        bool is_of_topic;
+        model::ConfigChanged payload;  // `resource_type` is not valid.
+        bool concerns_topic;
         sim::EventId event;
         TimeSpan span;  // Ends at the next change of the same setting.
         bool is_committed = false;

@@ -30,14 +30,14 @@ constexpr auto kClassicSteps = std::to_array<Step>({
 
 }  // namespace
 
-void RecreatedTopics::on(const TopicCreated& fact) {
-    if (created_.insert(fact.topic).second) return;
-    for (auto& [group, topics] : unnoticed_) topics.insert(fact.topic);
+void RecreatedTopics::on(const TopicCreated& event) {
+    if (created_.insert(event.topic).second) return;
+    for (auto& [group, topics] : unnoticed_) topics.insert(event.topic);
 }
 
-std::set<std::string> RecreatedTopics::on(const GroupStateChanged& fact) {
-    std::set<std::string>& topics = unnoticed_[std::string(fact.group)];
-    if (fact.reason != model::kSubscriptionReason && fact.to != "CompletingRebalance") return {};
+std::set<std::string> RecreatedTopics::on(const GroupStateChanged& event) {
+    std::set<std::string>& topics = unnoticed_[std::string(event.group)];
+    if (event.reason != model::kSubscriptionReason && event.to != "CompletingRebalance") return {};
     return std::exchange(topics, {});
 }
 
@@ -51,11 +51,11 @@ void GroupChecker::on_event(const Events& event) {
     if (const auto* loaded = event.as<CoordinatorLoaded>()) {
         return forget_groups(event.emitter->process, loaded->partition);
     }
-    const auto take = [&](const auto* fact) {
-        if (!fact) return false;
-        const std::pair key{event.emitter->process, std::string(fact->group)};
+    const auto take = [&](const auto* payload) {
+        if (!payload) return false;
+        const std::pair key{event.emitter->process, std::string(payload->group)};
         Group& group = groups_.try_emplace(key, Group{.id = key.second}).first->second;
-        on(*fact, group);
+        on(*payload, group);
         return true;
     };
     static_cast<void>(take(event.as<OffsetCommitted>()) || take(event.as<GroupStateChanged>()) ||
@@ -92,8 +92,8 @@ void GroupChecker::violate(Invariant invariant, const Group& group, std::string 
 
 // --- States and generations.
 
-void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
-    for (const std::string& topic : recreated_.on(fact)) forget_assignments(topic, group);
+void GroupChecker::on(const GroupStateChanged& event, Group& group) {
+    for (const std::string& topic : recreated_.on(event)) forget_assignments(topic, group);
     // A coordinator may fail to write the first record of a new classic group. The coordinator then
     // drops the group without emitting an event. By that time, the group may have reached
     // generation 1, if group.initial.rebalance.delay.ms is short.
@@ -101,7 +101,7 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
     // CoordinatorRuntime.failCurrentBatch.
     const bool may_be_unwritten =
         group.generation == 0 || (group.generation == 1 && group.state == "CompletingRebalance");
-    if (group.is_classic() && may_be_unwritten && fact.from == "Empty" && fact.generation <= 0) {
+    if (group.is_classic() && may_be_unwritten && event.from == "Empty" && event.generation <= 0) {
         group.generation = 0;
         group.state = "Empty";
         // The new group contains only the member that has just joined.
@@ -113,29 +113,29 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
     }
     // Do not compare with the previous state if the group is new, was loaded, or changed its
     // protocol. The generation count restarts in these cases.
-    if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);
-    group.protocol = fact.protocol;
-    group.state = fact.to;
-    group.generation = fact.generation;
+    if (!event.from.empty() && group.protocol == event.protocol) check_step(event, group);
+    group.protocol = event.protocol;
+    group.state = event.to;
+    group.generation = event.generation;
     group.changed_at = violations_.event();
-    if (fact.to == "Stable") check_stable(group);
-    if (fact.to == "Dead") group = Group{.id = group.id};
+    if (event.to == "Stable") check_stable(group);
+    if (event.to == "Dead") group = Group{.id = group.id};
 }
 
-void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group) {
-    const bool is_legal = !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
-                          sim::contains(kClassicSteps, Step{fact.from, fact.to});
-    if (fact.from != group.state || !is_legal) {
+void GroupChecker::check_step(const GroupStateChanged& event, const Group& group) {
+    const bool is_legal = !group.is_classic() || event.to == "Dead" || event.from == event.to ||
+                          sim::contains(kClassicSteps, Step{event.from, event.to});
+    if (event.from != group.state || !is_legal) {
         violate(Invariant::kValidGroupStates, group,
                 fmt::format("a legal state after {}", group.state),
-                fmt::format("{} -> {}", fact.from, fact.to), group.changed_at);
+                fmt::format("{} -> {}", event.from, event.to), group.changed_at);
     }
-    if (fact.to == "Dead") return;  // A deleted group has no generation to check.
-    const bool is_new = fact.to == "CompletingRebalance" && group.is_classic();
+    if (event.to == "Dead") return;  // A deleted group has no generation to check.
+    const bool is_new = event.to == "CompletingRebalance" && group.is_classic();
     const std::int32_t least = group.generation + (is_new ? 1 : 0);
-    if (fact.generation < least) {
+    if (event.generation < least) {
         violate(Invariant::kValidGroupStates, group, fmt::format("generation {} or later", least),
-                fmt::format("generation {}", fact.generation), group.changed_at);
+                fmt::format("generation {}", event.generation), group.changed_at);
     }
 }
 
@@ -153,61 +153,61 @@ void GroupChecker::check_stable(const Group& group) {
 
 // --- Members.
 
-void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
-    std::vector<std::string>& ids = group.replaced[std::string(fact.instance)];
+void GroupChecker::on(const GroupMemberAdded& event, Group& group) {
+    std::vector<std::string>& ids = group.replaced[std::string(event.instance)];
     if (!group.just_replaced.empty()) ids.push_back(std::exchange(group.just_replaced, {}));
-    const auto removed = group.removed.find(fact.member);
+    const auto removed = group.removed.find(event.member);
     if (removed != group.removed.end()) {
         // The id of a removed member can return in two cases. With the new protocol, consumers
         // choose their own ids and keep them. In a classic group, a static member gets a new id
         // when it rejoins. If the record with the new id is not committed, the member gets its old
         // id back.
-        const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
+        const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == event.member;
         if (group.is_classic() && !is_reverted) {
             violate(Invariant::kUniqueMemberIds, group, "a new id for a member that joins again",
-                    fmt::format("{}, which was removed", fact.member), removed->second);
+                    fmt::format("{}, which was removed", event.member), removed->second);
         }
         group.removed.erase(removed);
     }
     // A coordinator silently drops a new group if it cannot write the group's first record. The
     // checker may still list members of such a dropped group. So forget any listed member that has
     // the same instance id as the new member.
-    if (group.is_classic() && fact.generation == 0 && !fact.instance.empty()) {
+    if (group.is_classic() && event.generation == 0 && !event.instance.empty()) {
         std::erase_if(group.members,
-                      [&](const auto& each) { return each.second.instance == fact.instance; });
+                      [&](const auto& each) { return each.second.instance == event.instance; });
     }
     for (const auto& [id, member] : group.members) {
-        if (fact.instance.empty() || member.instance != fact.instance || id == fact.member)
+        if (event.instance.empty() || member.instance != event.instance || id == event.member)
             continue;
         violate(Invariant::kUniqueMemberIds, group,
-                fmt::format("one member with the instance id {}", fact.instance),
-                fmt::format("{} and {}", id, fact.member), member.assigned_at);
+                fmt::format("one member with the instance id {}", event.instance),
+                fmt::format("{} and {}", id, event.member), member.assigned_at);
     }
-    group.members[std::string(fact.member)] = {.instance = std::string(fact.instance),
-                                               .assigned_at = violations_.event()};
+    group.members[std::string(event.member)] = {.instance = std::string(event.instance),
+                                                .assigned_at = violations_.event()};
 }
 
-void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
+void GroupChecker::on(const GroupMemberRemoved& event, Group& group) {
     // Remember the id of a replaced static member until the next GroupMemberAdded event supplies
     // its instance id. The checker does not know the instance id yet if the member was loaded from
     // the log.
-    if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
-    group.members.erase(std::string(fact.member));
-    group.removed.insert_or_assign(std::string(fact.member), violations_.event());
+    if (event.reason == MemberRemoval::kReplaced) group.just_replaced = event.member;
+    group.members.erase(std::string(event.member));
+    group.removed.insert_or_assign(std::string(event.member), violations_.event());
 }
 
-void GroupChecker::on(const MemberAssigned& fact, Group& group) {
-    Member& member = group.members[std::string(fact.member)];
-    const bool leaves = !member.instance.empty() && fact.generation == kEpochOfAbsentStaticMember;
-    if (!group.is_classic() && fact.generation < member.epoch && !leaves) {
+void GroupChecker::on(const MemberAssigned& event, Group& group) {
+    Member& member = group.members[std::string(event.member)];
+    const bool leaves = !member.instance.empty() && event.generation == kEpochOfAbsentStaticMember;
+    if (!group.is_classic() && event.generation < member.epoch && !leaves) {
         violate(Invariant::kMemberEpochsIncrease, group,
-                fmt::format("{} in epoch {} or later", fact.member, member.epoch),
-                fmt::format("epoch {}", fact.generation), member.assigned_at);
+                fmt::format("{} in epoch {} or later", event.member, member.epoch),
+                fmt::format("epoch {}", event.generation), member.assigned_at);
     }
-    member.epoch = fact.generation;
-    member.partitions = names_in(fact.partitions);
+    member.epoch = event.generation;
+    member.partitions = names_in(event.partitions);
     member.assigned_at = violations_.event();
-    check_owners(group, std::string(fact.member), member);
+    check_owners(group, std::string(event.member), member);
 }
 
 /// Checks that no other member has any of this member's partitions. In a classic group, only
@@ -231,48 +231,48 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
 
 // --- Offsets.
 
-void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
-    if (fact.generation < 0 || group.protocol.empty()) return;
-    if (const auto* removed = sim::lookup(group.removed, fact.member)) {
+void GroupChecker::on(const OffsetCommitted& event, Group& group) {
+    if (event.generation < 0 || group.protocol.empty()) return;
+    if (const auto* removed = sim::lookup(group.removed, event.member)) {
         violate(Invariant::kOnlyCurrentMembersCommit, group,
-                fmt::format("a refusal: {} is no member", fact.member),
-                fmt::format("{}@{} was committed", fact.partition, fact.offset), *removed);
+                fmt::format("a refusal: {} is no member", event.member),
+                fmt::format("{}@{} was committed", event.partition, event.offset), *removed);
         return;
     }
-    check_epoch(fact, group);
+    check_epoch(event, group);
 }
 
 /// Checks an offset in a transaction like any other commit (KIP-447).
-void GroupChecker::on(const OffsetPending& fact, Group& group) {
-    on(OffsetCommitted{fact.group, fact.partition, fact.offset, fact.member, fact.generation,
-                       fact.coordinator_epoch, fact.written_at},
+void GroupChecker::on(const OffsetPending& event, Group& group) {
+    on(OffsetCommitted{event.group, event.partition, event.offset, event.member, event.generation,
+                       event.coordinator_epoch, event.written_at},
        group);
 }
 
-void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) {
-    const Member* member = sim::lookup(group.members, fact.member);
+void GroupChecker::check_epoch(const OffsetCommitted& event, const Group& group) {
+    const Member* member = sim::lookup(group.members, event.member);
     const std::int32_t current = group.is_classic() ? group.generation
                                  : member           ? member->epoch
-                                                    : fact.generation;
-    if (fact.generation == current) return;
+                                                    : event.generation;
+    if (event.generation == current) return;
     // With the new group protocol, a member may commit with an older member epoch if it still owns
     // the partition.
-    const bool still_has = !group.is_classic() && fact.generation < current && member &&
-                           member->partitions.contains(fact.partition);
+    const bool still_has = !group.is_classic() && event.generation < current && member &&
+                           member->partitions.contains(event.partition);
     if (still_has) return;
     violate(Invariant::kOnlyCurrentMembersCommit, group,
-            fmt::format("a refusal: generation {} is over", fact.generation),
-            fmt::format("{} committed {}@{} in generation {}", fact.member, fact.partition,
-                        fact.offset, current),
+            fmt::format("a refusal: generation {} is over", event.generation),
+            fmt::format("{} committed {}@{} in generation {}", event.member, event.partition,
+                        event.offset, current),
             group.changed_at);
 }
 
-void GroupChecker::on(const CommittedOffsetRemoved& fact, Group& group) {
-    if (fact.reason != OffsetRemoval::kExpired) return;
+void GroupChecker::on(const CommittedOffsetRemoved& event, Group& group) {
+    if (event.reason != OffsetRemoval::kExpired) return;
     for (const auto& [id, member] : group.members) {
-        if (!member.partitions.contains(fact.partition)) continue;
+        if (!member.partitions.contains(event.partition)) continue;
         violate(Invariant::kUsedOffsetsNeverExpire, group,
-                fmt::format("the offset of {} to stay: {} reads it", fact.partition, id),
+                fmt::format("the offset of {} to stay: {} reads it", event.partition, id),
                 "it expired", member.assigned_at);
     }
 }

@@ -11,7 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
 #include "checkers/invariants/violation.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -25,9 +25,9 @@ inline constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
 /// assigns the partitions of the earlier topic, which have the same names as the new ones.
 class RecreatedTopics {
 public:
-    void on(const model::TopicCreated& fact);
+    void on(const model::TopicCreated& event);
     /// Returns the topics to which the group reacts with this change.
-    std::set<std::string> on(const model::GroupStateChanged& fact);
+    std::set<std::string> on(const model::GroupStateChanged& event);
     const std::set<std::string>& unnoticed_by(std::string_view group) {
         return unnoticed_[std::string(group)];
     }
@@ -79,20 +79,20 @@ private:
         bool is_classic() const { return protocol != "consumer"; }
     };
 
-    void on(const model::GroupStateChanged& fact, Group& group);
-    void on(const model::GroupMemberAdded& fact, Group& group);
-    void on(const model::GroupMemberRemoved& fact, Group& group);
-    void on(const model::MemberAssigned& fact, Group& group);
-    void on(const model::OffsetCommitted& fact, Group& group);
-    void on(const model::OffsetPending& fact, Group& group);
-    void on(const model::CommittedOffsetRemoved& fact, Group& group);
+    void on(const model::GroupStateChanged& event, Group& group);
+    void on(const model::GroupMemberAdded& event, Group& group);
+    void on(const model::GroupMemberRemoved& event, Group& group);
+    void on(const model::MemberAssigned& event, Group& group);
+    void on(const model::OffsetCommitted& event, Group& group);
+    void on(const model::OffsetPending& event, Group& group);
+    void on(const model::CommittedOffsetRemoved& event, Group& group);
 
     void forget_groups(sim::ProcessId coordinator, std::string_view partition);
     void forget_assignments(std::string_view topic, Group& group);
-    void check_step(const model::GroupStateChanged& fact, const Group& group);
+    void check_step(const model::GroupStateChanged& event, const Group& group);
     void check_stable(const Group& group);
     void check_owners(const Group& group, const std::string& id, const Member& member);
-    void check_epoch(const model::OffsetCommitted& fact, const Group& group);
+    void check_epoch(const model::OffsetCommitted& event, const Group& group);
     void violate(Invariant invariant, const Group& group, std::string expected,
                  std::string observed, sim::EventId witness);
 

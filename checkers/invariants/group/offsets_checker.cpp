@@ -67,68 +67,68 @@ void OffsetsChecker::reload_pending(const std::string& group, const EpochRuns& l
     pending.on_loaded(log, end);
 }
 
-void OffsetsChecker::add(const model::OffsetPending& fact) {
-    const bool is_replaced = fact.coordinator_epoch < log_of(fact.group).coordinator_epoch;
-    pending_[std::string(fact.group)].add({.partition = std::string(fact.partition),
-                                           .producer_id = fact.producer_id,
-                                           .written_at = fact.written_at,
-                                           .coordinator_epoch = fact.coordinator_epoch,
-                                           .event = violations_.event()},
-                                          is_replaced);
+void OffsetsChecker::add(const model::OffsetPending& event) {
+    const bool is_replaced = event.coordinator_epoch < log_of(event.group).coordinator_epoch;
+    pending_[std::string(event.group)].add({.partition = std::string(event.partition),
+                                            .producer_id = event.producer_id,
+                                            .written_at = event.written_at,
+                                            .coordinator_epoch = event.coordinator_epoch,
+                                            .event = violations_.event()},
+                                           is_replaced);
 }
 
-void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& fact) {
-    const auto found = pending_.find(fact.group);
+void OffsetsChecker::remove_pending(const model::CommittedOffsetRemoved& event) {
+    const auto found = pending_.find(event.group);
     if (found == pending_.end()) return;
     std::erase_if(found->second.present,
-                  [&](const Pending& each) { return each.partition == fact.partition; });
+                  [&](const Pending& each) { return each.partition == event.partition; });
 }
 
-void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
-    const auto found = pending_.find(fact.group);
+void OffsetsChecker::decide(const model::PendingOffsetsDecided& event) {
+    const auto found = pending_.find(event.group);
     if (found == pending_.end()) return;
-    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch)
-        return decide_in_old_log(fact);
+    if (event.coordinator_epoch < log_of(event.group).coordinator_epoch)
+        return decide_in_old_log(event);
     const auto is_decided = [&](const Pending& each) {
-        return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
+        return each.producer_id == event.producer_id && each.written_at < event.written_at;
     };
     // Look up the marker's epoch in the log, because that epoch may be earlier than the epoch of
     // the coordinator that reports the marker.
-    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(fact.group),
-                                                  model::LeaderEpoch(fact.coordinator_epoch));
-    const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
+    const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(event.group),
+                                                  model::LeaderEpoch(event.coordinator_epoch));
+    const std::int32_t epoch = log.epoch_at(event.written_at).value_or(event.coordinator_epoch);
     for (const Pending& each : found->second.present) {
-        if (is_decided(each)) add_decision(each, fact, epoch);
+        if (is_decided(each)) add_decision(each, event, epoch);
     }
     std::erase_if(found->second.present, is_decided);
 }
 
 /// Remembers a transaction marker from a coordinator that has already been replaced. The marker
 /// takes effect only if that coordinator's broker becomes the leader again.
-void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact) {
-    const std::string group(fact.group);
+void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& event) {
+    const std::string group(event.group);
     std::vector<Pending> open = pending_[group].present;
     open.insert(open.end(), pending_[group].absent.begin(), pending_[group].absent.end());
     for (const Decided& each : decided_[group].present) {
-        if (each.coordinator_epoch > fact.coordinator_epoch) open.push_back(each.offset);
+        if (each.coordinator_epoch > event.coordinator_epoch) open.push_back(each.offset);
     }
     for (const Pending& each : open) {
         const bool is_before =
-            each.coordinator_epoch <= fact.coordinator_epoch && each.written_at < fact.written_at;
-        if (each.producer_id == fact.producer_id && is_before) {
-            add_decision(each, fact, fact.coordinator_epoch);
+            each.coordinator_epoch <= event.coordinator_epoch && each.written_at < event.written_at;
+        if (each.producer_id == event.producer_id && is_before) {
+            add_decision(each, event, event.coordinator_epoch);
         }
     }
 }
 
-void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOffsetsDecided& event,
                                   std::int32_t marker_epoch) {
-    const std::string group(fact.group);
+    const std::string group(event.group);
     Log& log = log_of(group);
-    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
-    decided_[group].add({offset, fact.written_at, marker_epoch}, is_replaced);
-    if (!fact.commit) return;
-    log.records[{group, offset.partition}].add({.written_at = fact.written_at,
+    const bool is_replaced = event.coordinator_epoch < log.coordinator_epoch;
+    decided_[group].add({offset, event.written_at, marker_epoch}, is_replaced);
+    if (!event.commit) return;
+    log.records[{group, offset.partition}].add({.written_at = event.written_at,
                                                 .stored_at = offset.written_at,
                                                 .event = violations_.event(),
                                                 .coordinator_epoch = marker_epoch,
@@ -138,9 +138,9 @@ void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOff
 
 /// Marks the records in the cleaned range that a later record in the replica's log has replaced.
 /// The later record must be below the high watermark, but it can be in another segment.
-void OffsetsChecker::compact(const model::LogCleaned& fact, const PartitionShadow& partition) {
+void OffsetsChecker::compact(const model::LogCleaned& event, const PartitionShadow& partition) {
     const auto log = logs_.find(partition.label);
-    const ReplicaShadow* replica = partition.find(model::BrokerId(fact.broker));
+    const ReplicaShadow* replica = partition.find(model::BrokerId(event.broker));
     if (log == logs_.end() || !replica) return;
     const std::int64_t committed = std::max(replica->high_watermark, replica->lowered_from).value();
     for (auto& [key, all] : log->second.records) {
@@ -153,67 +153,68 @@ void OffsetsChecker::compact(const model::LogCleaned& fact, const PartitionShado
                 if (each.stored_at < committed) latest = std::max(latest, each.stored_at);
             }
         }
-        for (Record* each : own) each->is_compacted |= each->stored_at < std::min(latest, fact.end);
+        for (Record* each : own)
+            each->is_compacted |= each->stored_at < std::min(latest, event.end);
     }
 }
 
-void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
-    const auto found = pending_.find(fact.group);
-    if (!fact.require_stable || found == pending_.end()) return;
+void OffsetsChecker::check(const model::CommittedOffsetFetched& event) {
+    const auto found = pending_.find(event.group);
+    if (!event.require_stable || found == pending_.end()) return;
     // Skip a response from a replaced coordinator, because the checker tracks the pending offsets
     // only for the log of the latest coordinator.
-    if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
+    if (event.coordinator_epoch < log_of(event.group).coordinator_epoch) return;
     for (const Pending& each : found->second.present) {
-        const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;
-        if (each.partition != fact.partition || !is_known) continue;
+        const bool is_known = event.coordinator_epoch >= each.coordinator_epoch;
+        if (each.partition != event.partition || !is_known) continue;
         violations_.add(Invariant::kStableOffsetFetchWaits,
-                        {.text = fmt::format("group {}", fact.group),
-                         .partition = topic_.partition_of(fact.group)},
+                        {.text = fmt::format("group {}", event.group),
+                         .partition = topic_.partition_of(event.group)},
                         fmt::format("no offset of {} before the transaction of producer "
                                     "id {} has ended",
-                                    fact.partition, each.producer_id),
-                        fact.offset ? fmt::format("offset {}", *fact.offset)
-                                    : std::string("the answer that it has none"),
+                                    event.partition, each.producer_id),
+                        event.offset ? fmt::format("offset {}", *event.offset)
+                                     : std::string("the answer that it has none"),
                         {each.event});
         return;
     }
 }
 
 template <class F>
-void OffsetsChecker::add(const F& fact, bool is_tombstone) {
-    Log& log = log_of(fact.group);
-    const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
-    auto& records = log.records[{std::string(fact.group), std::string(fact.partition)}];
-    records.add({.written_at = fact.written_at,
-                 .stored_at = fact.written_at,
+void OffsetsChecker::add(const F& event, bool is_tombstone) {
+    Log& log = log_of(event.group);
+    const bool is_replaced = event.coordinator_epoch < log.coordinator_epoch;
+    auto& records = log.records[{std::string(event.group), std::string(event.partition)}];
+    records.add({.written_at = event.written_at,
+                 .stored_at = event.written_at,
                  .event = violations_.event(),
-                 .coordinator_epoch = fact.coordinator_epoch,
+                 .coordinator_epoch = event.coordinator_epoch,
                  .is_tombstone = is_tombstone},
                 is_replaced);
 }
 
-void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
-    Log& log = logs_[std::string(fact.partition)];
-    log.coordinator_epoch = fact.coordinator_epoch;
+void OffsetsChecker::check(const model::CoordinatorLoaded& event) {
+    Log& log = logs_[std::string(event.partition)];
+    log.coordinator_epoch = event.coordinator_epoch;
     const EpochRuns& loaded =
-        shadows_.log_of_leader(fact.partition, model::LeaderEpoch(fact.coordinator_epoch));
+        shadows_.log_of_leader(event.partition, model::LeaderEpoch(event.coordinator_epoch));
     for (const auto& [group, pending] : pending_) {
-        if (topic_.partition_of(group) == fact.partition) reload_pending(group, loaded, fact.end);
+        if (topic_.partition_of(group) == event.partition) reload_pending(group, loaded, event.end);
     }
     std::int64_t offsets = 0, compacted = 0;
     sim::EventId last{0};
     for (auto& [key, all] : log.records) {
-        all.on_loaded(loaded, fact.end);
-        all.forget_absent_of(fact.coordinator_epoch);
+        all.on_loaded(loaded, event.end);
+        all.forget_absent_of(event.coordinator_epoch);
         const std::vector<Record>& records = all.present;
         if (records.empty() || records.back().is_tombstone) continue;
         offsets += 1;
         compacted += std::ranges::all_of(records, &Record::is_compacted) ? 1 : 0;
         last = std::max(last, records.back().event);
     }
-    if (offsets - compacted <= fact.offsets && fact.offsets <= offsets) return;
-    violations_.add(Invariant::kLoadedOffsetsMatchLog, about_partition(fact.partition),
-                    fmt::format("{} committed offsets", offsets), fmt::format("{}", fact.offsets),
+    if (offsets - compacted <= event.offsets && event.offsets <= offsets) return;
+    violations_.add(Invariant::kLoadedOffsetsMatchLog, about_partition(event.partition),
+                    fmt::format("{} committed offsets", offsets), fmt::format("{}", event.offsets),
                     {last});
 }
 

@@ -10,7 +10,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -72,18 +72,18 @@ private:
     Log& log_of(std::string_view group);
     void follow_epoch(std::string_view group, std::int32_t epoch);
     void reload_pending(const std::string& group, const EpochRuns& log, std::int64_t end);
-    /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved event.
+    /// Requires: `event` is an OffsetCommitted or a CommittedOffsetRemoved event.
     template <class F>
-    void add(const F& fact, bool is_tombstone);
-    void add(const model::OffsetPending& fact);
-    void remove_pending(const model::CommittedOffsetRemoved& fact);
-    void decide(const model::PendingOffsetsDecided& fact);
-    void decide_in_old_log(const model::PendingOffsetsDecided& fact);
-    void add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
+    void add(const F& event, bool is_tombstone);
+    void add(const model::OffsetPending& event);
+    void remove_pending(const model::CommittedOffsetRemoved& event);
+    void decide(const model::PendingOffsetsDecided& event);
+    void decide_in_old_log(const model::PendingOffsetsDecided& event);
+    void add_decision(const Pending& offset, const model::PendingOffsetsDecided& event,
                       std::int32_t marker_epoch);
-    void compact(const model::LogCleaned& fact, const PartitionShadow& partition);
-    void check(const model::CommittedOffsetFetched& fact);
-    void check(const model::CoordinatorLoaded& fact);
+    void compact(const model::LogCleaned& event, const PartitionShadow& partition);
+    void check(const model::CommittedOffsetFetched& event);
+    void check(const model::CoordinatorLoaded& event);
 
     PartitionHistory& shadows_;
     Violations& violations_;

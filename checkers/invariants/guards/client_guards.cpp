@@ -65,15 +65,15 @@ ClientGuards::Position& ClientGuards::check_move(const sim::Event& event,
 
 /// Checks only classic groups. With KIP-848, a member takes its partitions in the background, and
 /// its epoch can advance in the meantime.
-void ClientGuards::check_assignment(const PartitionAssigned& fact) {
+void ClientGuards::check_assignment(const PartitionAssigned& event) {
     const auto stored =
-        assignments_.find({std::string(fact.group), std::string(fact.member), fact.generation});
-    if (stored == assignments_.end() || modern_groups_.contains(fact.group) ||
-        names_in(stored->second).contains(fact.partition))
+        assignments_.find({std::string(event.group), std::string(event.member), event.generation});
+    if (stored == assignments_.end() || modern_groups_.contains(event.group) ||
+        names_in(stored->second).contains(event.partition))
         return;
-    violations_.add(Invariant::kStaleAssignmentIgnored, {fmt::format("group {}", fact.group)},
-                    fmt::format("[{}] in generation {}", stored->second, fact.generation),
-                    fmt::format("{} takes {}", fact.member, fact.partition));
+    violations_.add(Invariant::kStaleAssignmentIgnored, {fmt::format("group {}", event.group)},
+                    fmt::format("[{}] in generation {}", stored->second, event.generation),
+                    fmt::format("{} takes {}", event.member, event.partition));
 }
 
 /// A client forgets its leader epochs when a topic has an error, and when it bootstraps again. A
@@ -101,19 +101,19 @@ void ClientGuards::on_producer(const ProducerEvents& event) {
     }
 }
 
-void ClientGuards::check_leader(const ProducerBatchSent& fact, Cache& cache) {
-    if (fact.rebootstraps != cache.rebootstraps) cache = {fact.rebootstraps, true};
-    const auto leaders = leaders_.find(fact.partition);
+void ClientGuards::check_leader(const ProducerBatchSent& event, Cache& cache) {
+    if (event.rebootstraps != cache.rebootstraps) cache = {event.rebootstraps, true};
+    const auto leaders = leaders_.find(event.partition);
     if (leaders == leaders_.end() || leaders->second.is_recreated) return;
     auto& [epoch, since] =
         cache.epochs.try_emplace(leaders->first, 0, sim::EventId(0)).first->second;
-    const auto led = leaders->second.epochs.lower_bound({fact.broker.value(), epoch});
-    if (led != leaders->second.epochs.end() && led->first == fact.broker.value()) {
+    const auto led = leaders->second.epochs.lower_bound({event.broker.value(), epoch});
+    if (led != leaders->second.epochs.end() && led->first == event.broker.value()) {
         if (std::exchange(epoch, led->second) != led->second) since = violations_.event();
     } else if (epoch > 0) {
-        violations_.add(Invariant::kProducerKeepsNewerLeader, about_partition(fact.partition),
+        violations_.add(Invariant::kProducerKeepsNewerLeader, about_partition(event.partition),
                         fmt::format("the leader of epoch {} or a later one", epoch),
-                        fmt::format("a batch for broker {}", fact.broker.value()), {since});
+                        fmt::format("a batch for broker {}", event.broker.value()), {since});
     }
 }
 

@@ -10,7 +10,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/guards/exchanges.h"
 #include "checkers/invariants/violation.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 
 namespace assize::checkers {
 
@@ -55,8 +55,8 @@ private:
 
     Position& check_move(const sim::Event& event, std::string_view partition,
                          std::optional<model::Offset> from, std::string_view api);
-    void check_assignment(const model::PartitionAssigned& fact);
-    void check_leader(const model::ProducerBatchSent& fact, Cache& cache);
+    void check_assignment(const model::PartitionAssigned& event);
+    void check_leader(const model::ProducerBatchSent& event, Cache& cache);
 
     const Exchanges& exchanges_;
     Violations& violations_;

@@ -27,7 +27,7 @@ void Exchanges::note(const sim::Event& event, std::string_view api, sim::HostId 
     if (is_request) {
         exchange.sent_at = event.id;
     } else {
-        exchange.answered = exchange.sent_at;
+        exchange.responded = exchange.sent_at;
     }
 }
 
@@ -38,7 +38,7 @@ bool Exchanges::has_only_older(Life life, std::string_view api, sim::EventId cha
     bool uses_api = false;
     for (const Exchange& each : found->second) {
         if (each.api != api) continue;
-        if (each.answered > change && (!peer || each.peer == *peer)) return false;
+        if (each.responded > change && (!peer || each.peer == *peer)) return false;
         uses_api = true;
     }
     return uses_api;

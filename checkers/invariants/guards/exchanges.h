@@ -7,7 +7,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/life.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -30,7 +30,7 @@ private:
         std::string_view api;
         sim::HostId peer;
         sim::EventId sent_at{0};
-        sim::EventId answered{0};  // The value of `sent_at` at the last response.
+        sim::EventId responded{0};  // The value of `sent_at` at the last response.
     };
 
     void note(const sim::Event& event, std::string_view api, sim::HostId peer, bool is_request);

@@ -80,15 +80,16 @@ void ReplicaGuards::on_role(const Events& event, sim::NameId name) {
 void ReplicaGuards::on_control(const Events& event) {
     const auto first = replicas_.lower_bound({life_of(event), sim::NameId(0)});
     const auto end = replicas_.lower_bound({life_of(event) + 1, sim::NameId(0)});
-    const auto check = [&](const auto* fact) {
-        if (!fact || fact->error != "NONE" || fact->leader_epoch < 0) return;
-        const std::string label = label_in(*fact);
+    const auto check = [&](const auto* payload) {
+        if (!payload || payload->error != "NONE" || payload->leader_epoch < 0) return;
+        const std::string label = label_in(*payload);
         for (auto at = first; at != end; ++at) {
             const Replica& replica = at->second;
-            if (fact->leader_epoch >= replica.leader_epoch || replica.label != label) continue;
-            violate(Invariant::kStaleRoleIgnored, replica,
-                    fmt::format("leader epoch {} or later", replica.leader_epoch),
-                    fmt::format("it applies a request with leader epoch {}", fact->leader_epoch));
+            if (payload->leader_epoch >= replica.leader_epoch || replica.label != label) continue;
+            violate(
+                Invariant::kStaleRoleIgnored, replica,
+                fmt::format("leader epoch {} or later", replica.leader_epoch),
+                fmt::format("it applies a request with leader epoch {}", payload->leader_epoch));
         }
     };
     check(event.as<LeaderAndIsrHandled>());

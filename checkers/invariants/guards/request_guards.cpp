@@ -69,8 +69,8 @@ void RequestGuards::on_message(const EventOf<MessageSent, MessageReceived>& even
         return;
     }
     const MessageSent& sent = *event.as<MessageSent>();
-    if (unanswered_.empty() || !sent.answers) return;
-    const auto request = unanswered_.extract(*sent.answers);
+    if (unanswered_.empty() || !sent.responds_to) return;
+    const auto request = unanswered_.extract(*sent.responds_to);
     if (request.empty() || sent.error) return;
     // Compare again, because the node may have reverted its epoch while the request waited.
     const Stale& stale = request.mapped();

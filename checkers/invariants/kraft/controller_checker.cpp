@@ -60,27 +60,27 @@ void ControllerChecker::decide(std::int64_t offset, std::int32_t epoch, Decision
                                      .decision = std::move(decision)});
 }
 
-void ControllerChecker::on(const MetadataApplied& fact) {
+void ControllerChecker::on(const MetadataApplied& event) {
     const auto [known, is_new] = applied_.try_emplace(
-        fact.end, Applied{.digest = fact.digest, .said_at = violations_.event()});
-    if (!is_new && known->second.digest != fact.digest) {
-        violations_.add(Invariant::kMetadataImagesMatch, {fmt::format("node {}", fact.node)},
-                        fmt::format("an image of digest {} at {}", known->second.digest, fact.end),
-                        fmt::format("one of digest {}", fact.digest), {known->second.said_at});
+        event.end, Applied{.digest = event.digest, .said_at = violations_.event()});
+    if (!is_new && known->second.digest != event.digest) {
+        violations_.add(Invariant::kMetadataImagesMatch, {fmt::format("node {}", event.node)},
+                        fmt::format("an image of digest {} at {}", known->second.digest, event.end),
+                        fmt::format("one of digest {}", event.digest), {known->second.said_at});
     }
-    if (quorum_.high_watermark() && fact.end > *quorum_.high_watermark()) {
+    if (quorum_.high_watermark() && event.end > *quorum_.high_watermark()) {
         violations_.add(
-            Invariant::kFollowsCommittedMetadata, {fmt::format("node {}", fact.node)},
+            Invariant::kFollowsCommittedMetadata, {fmt::format("node {}", event.node)},
             fmt::format("at most {} applied, which is committed", *quorum_.high_watermark()),
-            fmt::format("applied up to {}", fact.end));
+            fmt::format("applied up to {}", event.end));
     }
-    if (fact.snapshot && fact.epochs.empty()) return;
-    for (std::size_t i = 0; i < fact.epochs.size(); ++i) {
-        const bool last = i + 1 == fact.epochs.size();
-        note_committed(fact.epoch_begins[i],
-                       {last ? fact.end : fact.epoch_begins[i + 1], fact.epochs[i]});
+    if (event.snapshot && event.epochs.empty()) return;
+    for (std::size_t i = 0; i < event.epochs.size(); ++i) {
+        const bool last = i + 1 == event.epochs.size();
+        note_committed(event.epoch_begins[i],
+                       {last ? event.end : event.epoch_begins[i + 1], event.epochs[i]});
     }
-    while (!pending_.empty() && pending_.begin()->first < fact.end) {
+    while (!pending_.empty() && pending_.begin()->first < event.end) {
         const auto first = pending_.begin();
         const std::int64_t offset = first->first;
         const Pending pending = std::move(first->second);
@@ -123,8 +123,8 @@ bool ControllerChecker::was_replaced(std::int64_t offset, std::int32_t epoch) co
 
 void ControllerChecker::take(std::int64_t, const Pending& pending,
                              const PartitionDecision& decision) {
-    check_brokers(partitions_.before(decision.fact), decision.fact, pending.decided_at);
-    partitions_.commit({decision.fact, decision.partition, pending.decided_at});
+    check_brokers(partitions_.before(decision.payload), decision.payload, pending.decided_at);
+    partitions_.commit({decision.payload, decision.partition, pending.decided_at});
 }
 
 /// Checks that each broker that joins the ISR is unfenced and has its current broker epoch. Also
@@ -166,47 +166,48 @@ std::vector<std::int32_t> ControllerChecker::unfenced_brokers() const {
 }
 
 void ControllerChecker::take(std::int64_t offset, const Pending& pending,
-                             const BrokerRegistrationAccepted& fact) {
-    Broker& broker = brokers_[fact.broker];
+                             const BrokerRegistrationAccepted& event) {
+    Broker& broker = brokers_[event.broker];
     const bool is_same_again =
-        fact.incarnation == broker.incarnation && fact.broker_epoch == broker.epoch;
-    if (!is_same_again && (fact.broker_epoch <= broker.epoch || fact.broker_epoch != offset)) {
+        event.incarnation == broker.incarnation && event.broker_epoch == broker.epoch;
+    if (!is_same_again && (event.broker_epoch <= broker.epoch || event.broker_epoch != offset)) {
         violations_.add(
-            Invariant::kBrokerEpochsIncrease, {broker_name(fact.broker)},
+            Invariant::kBrokerEpochsIncrease, {broker_name(event.broker)},
             fmt::format("epoch {}, where the registration is, beyond {}", offset, broker.epoch),
-            fmt::format("epoch {}", fact.broker_epoch), {broker.said_at, pending.decided_at});
+            fmt::format("epoch {}", event.broker_epoch), {broker.said_at, pending.decided_at});
     }
-    broker = {.epoch = fact.broker_epoch,
-              .incarnation = fact.incarnation,
-              .fenced = fact.fenced,
+    broker = {.epoch = event.broker_epoch,
+              .incarnation = event.incarnation,
+              .fenced = event.fenced,
               .registered = true,
               .said_at = pending.decided_at};
 }
 
 void ControllerChecker::take(std::int64_t, const Pending& pending,
-                             const BrokerFencingChanged& fact) {
-    Broker& broker = brokers_[fact.broker];
-    if (broker.registered && fact.broker_epoch != broker.epoch) {
-        violations_.add(Invariant::kBrokerEpochsIncrease, {broker_name(fact.broker)},
+                             const BrokerFencingChanged& event) {
+    Broker& broker = brokers_[event.broker];
+    if (broker.registered && event.broker_epoch != broker.epoch) {
+        violations_.add(Invariant::kBrokerEpochsIncrease, {broker_name(event.broker)},
                         fmt::format("its epoch {}", broker.epoch),
-                        fmt::format("a change of its epoch {}", fact.broker_epoch),
+                        fmt::format("a change of its epoch {}", event.broker_epoch),
                         {broker.said_at, pending.decided_at});
     }
-    const bool is_unfenced = broker.fenced && !fact.fenced;
-    if (is_unfenced && fact.metadata_offset && *fact.metadata_offset < fact.broker_epoch) {
-        violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(fact.broker)},
-                        fmt::format("metadata up to its registration at {}", fact.broker_epoch),
-                        fmt::format("unfenced with metadata up to {}", *fact.metadata_offset),
+    const bool is_unfenced = broker.fenced && !event.fenced;
+    if (is_unfenced && event.metadata_offset && *event.metadata_offset < event.broker_epoch) {
+        violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(event.broker)},
+                        fmt::format("metadata up to its registration at {}", event.broker_epoch),
+                        fmt::format("unfenced with metadata up to {}", *event.metadata_offset),
                         {pending.decided_at});
     }
-    broker.epoch = fact.broker_epoch;
-    broker.fenced = fact.fenced;
+    broker.epoch = event.broker_epoch;
+    broker.fenced = event.fenced;
     broker.registered = true;
     broker.said_at = pending.decided_at;
 }
 
-void ControllerChecker::take(std::int64_t, const Pending& pending, const BrokerUnregistered& fact) {
-    Broker& broker = brokers_[fact.broker];
+void ControllerChecker::take(std::int64_t, const Pending& pending,
+                             const BrokerUnregistered& event) {
+    Broker& broker = brokers_[event.broker];
     broker.registered = false;
     broker.fenced = true;
     broker.said_at = pending.decided_at;
@@ -214,19 +215,19 @@ void ControllerChecker::take(std::int64_t, const Pending& pending, const BrokerU
 
 // --- Responses -----------------------------------------------------------------------------
 
-void ControllerChecker::on(const WriteOperationCompleted& fact) {
-    if (!quorum_.high_watermark() || fact.end <= *quorum_.high_watermark()) return;
+void ControllerChecker::on(const WriteOperationCompleted& event) {
+    if (!quorum_.high_watermark() || event.end <= *quorum_.high_watermark()) return;
     violations_.add(Invariant::kResponseAfterCommit,
-                    {fmt::format("controller {}", fact.controller)},
+                    {fmt::format("controller {}", event.controller)},
                     fmt::format("an answer on records below {}", *quorum_.high_watermark()),
-                    fmt::format("{} answered on records below {}", fact.operation, fact.end));
+                    fmt::format("{} answered on records below {}", event.operation, event.end));
 }
 
-void ControllerChecker::on(const BrokerShutdownGranted& fact) {
-    if (!fact.controlled || fact.leads == 0) return;
-    violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(fact.broker)},
+void ControllerChecker::on(const BrokerShutdownGranted& event) {
+    if (!event.controlled || event.leads == 0) return;
+    violations_.add(Invariant::kFencedBrokerLeadsNothing, {broker_name(event.broker)},
                     "to lead nothing when it goes",
-                    fmt::format("it leads {} partitions", fact.leads));
+                    fmt::format("it leads {} partitions", event.leads));
 }
 
 }  // namespace assize::checkers

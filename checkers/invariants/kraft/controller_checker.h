@@ -11,7 +11,7 @@
 #include "checkers/invariants/replication/committed_partitions.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -39,7 +39,7 @@ public:
 
 private:
     struct PartitionDecision {
-        model::PartitionChanged fact;
+        model::PartitionChanged payload;
         PartitionShadow* partition;
     };
     using Decision = std::variant<PartitionDecision, model::BrokerRegistrationAccepted,
@@ -67,18 +67,20 @@ private:
         std::int64_t epoch;
     };
 
-    void on(const model::MetadataApplied& fact);
+    void on(const model::MetadataApplied& payload);
     void note_committed(std::int64_t begin, Run run);
     bool was_replaced(std::int64_t offset, std::int32_t epoch) const;
-    void on(const model::WriteOperationCompleted& fact);
-    void on(const model::BrokerShutdownGranted& fact);
+    void on(const model::WriteOperationCompleted& payload);
+    void on(const model::BrokerShutdownGranted& payload);
 
     void decide(std::int64_t offset, std::int32_t epoch, Decision decision);
     void take(std::int64_t offset, const Pending& pending, const PartitionDecision& decision);
     void take(std::int64_t offset, const Pending& pending,
-              const model::BrokerRegistrationAccepted& fact);
-    void take(std::int64_t offset, const Pending& pending, const model::BrokerFencingChanged& fact);
-    void take(std::int64_t offset, const Pending& pending, const model::BrokerUnregistered& fact);
+              const model::BrokerRegistrationAccepted& payload);
+    void take(std::int64_t offset, const Pending& pending,
+              const model::BrokerFencingChanged& payload);
+    void take(std::int64_t offset, const Pending& pending,
+              const model::BrokerUnregistered& payload);
 
     void check_brokers(const model::PartitionChanged* before, const model::PartitionChanged& now,
                        sim::EventId at);

@@ -37,16 +37,16 @@ bool may_follow_in_greater_epoch(KraftRole from, KraftRole to) {
 }  // namespace
 
 void KraftChecker::on_event(const Events& event) {
-    const auto handle = [&](const auto* fact) {
-        if (!fact) return;
+    const auto handle = [&](const auto* payload) {
+        if (!payload) return;
         // Events about logs have a topic id. This checker ignores all logs except the metadata log.
-        if constexpr (requires { fact->topic_id; }) {
-            if (fact->topic_id != kMetadataTopicIdText) return;
+        if constexpr (requires { payload->topic_id; }) {
+            if (payload->topic_id != kMetadataTopicIdText) return;
         }
-        on(*fact);
+        on(*payload);
     };
-    [&]<class... Facts>(const EventOf<Facts...>& any) {
-        (handle(any.template as<Facts>()), ...);
+    [&]<class... Payloads>(const EventOf<Payloads...>& any) {
+        (handle(any.template as<Payloads>()), ...);
     }(event);
 }
 
@@ -78,133 +78,133 @@ bool KraftChecker::is_forgetful(std::int32_t id) {
     return false;
 }
 
-void KraftChecker::note_forgetful_majority(const KraftElectionWon& fact) {
+void KraftChecker::note_forgetful_majority(const KraftElectionWon& event) {
     std::size_t sound = 0;
     std::optional<std::int32_t> forgetful;
-    for (const std::int32_t voter : std::set(fact.granted.begin(), fact.granted.end())) {
-        const bool is_own = voter == fact.node;
+    for (const std::int32_t voter : std::set(event.granted.begin(), event.granted.end())) {
+        const bool is_own = voter == event.node;
         const bool forgets =
-            is_own ? is_forgetful(voter) : forgetful_grants_.contains({fact.epoch, voter});
+            is_own ? is_forgetful(voter) : forgetful_grants_.contains({event.epoch, voter});
         if (forgets) forgetful = voter;
         sound += forgets ? 0 : 1;
     }
     if (!forgetful || sound >= majority() || risky_election_) return;
     risky_election_ = FatalElection{.voter = *forgetful,
-                                    .leader = fact.node,
-                                    .epoch = fact.epoch,
+                                    .leader = event.node,
+                                    .epoch = event.epoch,
                                     .won_at = violations_.event(),
                                     .seen_at = violations_.event()};
 }
 
 // --- Elections.
 
-void KraftChecker::on(const KraftStarted& fact) {
-    Node& node = nodes_[fact.node];
-    const std::set<std::int32_t> voters(fact.voters.begin(), fact.voters.end());
+void KraftChecker::on(const KraftStarted& event) {
+    Node& node = nodes_[event.node];
+    const std::set<std::int32_t> voters(event.voters.begin(), event.voters.end());
     // The model never changes the set of voters. Kafka can change the set by one voter at a time.
     if (!voters_.empty() && voters != voters_) {
-        violate(Invariant::kVoterListsMatch, fact.node,
+        violate(Invariant::kVoterListsMatch, event.node,
                 fmt::format("names the voters {}, others {}", fmt::join(voters, ","),
                             fmt::join(voters_, ",")));
     }
     voters_ = voters;
-    node.is_voter = voters_.contains(fact.node);
+    node.is_voter = voters_.contains(event.node);
     if (node.forgetful_up_to) {
         node.stored.reset();
         node.votes.clear();
     }
-    learn_stored(fact, node);
-    if (fact.log_end != node.log_end) {
-        violate(Invariant::kMetadataLogsMatch, fact.node,
-                fmt::format("log end {} is said to be {}", node.log_end, fact.log_end));
+    learn_stored(event, node);
+    if (event.log_end != node.log_end) {
+        violate(Invariant::kMetadataLogsMatch, event.node,
+                fmt::format("log end {} is said to be {}", node.log_end, event.log_end));
     }
     node.started = node.are_snapshots_known = true;
     node.role = KraftRole::kUnattached;
-    node.epoch = fact.stored_epoch;
+    node.epoch = event.stored_epoch;
     node.leader = std::nullopt;
     node.voted = std::nullopt;
     node.writable = false;
     node.high_watermark = std::nullopt;
     node.won = std::nullopt;
-    node.snapshots = {fact.snapshot_ends.begin(), fact.snapshot_ends.end()};
-    check_snapshot_at_log_start(fact.node);
+    node.snapshots = {event.snapshot_ends.begin(), event.snapshot_ends.end()};
+    check_snapshot_at_log_start(event.node);
 }
 
 /// Takes the epoch, vote and leader from the quorum-state file that the node found at startup.
 /// These values may be new to the checker, because a node can crash between writing the file and
 /// emitting the event for that write.
-void KraftChecker::learn_stored(const KraftStarted& fact, Node& node) {
-    const KraftElectionStored found{.node = fact.node,
-                                    .epoch = fact.stored_epoch,
-                                    .leader = fact.stored_leader,
-                                    .voted = fact.stored_vote,
+void KraftChecker::learn_stored(const KraftStarted& event, Node& node) {
+    const KraftElectionStored found{.node = event.node,
+                                    .epoch = event.stored_epoch,
+                                    .leader = event.stored_leader,
+                                    .voted = event.stored_vote,
                                     .voted_directory = {}};
     const auto& known = node.stored;
     const bool forgot_vote = known && known->epoch == found.epoch && known->voted &&
                              !found.leader && found.voted != known->voted;
     if (forgot_vote) {
-        violate(Invariant::kOneValidVote, fact.node,
+        violate(Invariant::kOneValidVote, event.node,
                 fmt::format("forgot its vote for {} in epoch {}", *known->voted, found.epoch));
     }
     if (!known && found.epoch == 0 && !found.leader && !found.voted) return;
     on(found);
 }
 
-void KraftChecker::on(const KraftElectionStored& fact) {
-    Node& node = nodes_[fact.node];
-    if (node.stored && fact.epoch < node.stored->epoch) {
-        violate(Invariant::kQuorumEpochStored, fact.node,
-                fmt::format("stores epoch {} after {}", fact.epoch, node.stored->epoch));
+void KraftChecker::on(const KraftElectionStored& event) {
+    Node& node = nodes_[event.node];
+    if (node.stored && event.epoch < node.stored->epoch) {
+        violate(Invariant::kQuorumEpochStored, event.node,
+                fmt::format("stores epoch {} after {}", event.epoch, node.stored->epoch));
     }
-    check_one_leader(fact.node, fact.epoch, fact.leader);
-    if (fact.voted) {
-        const auto [vote, is_new] = node.votes.try_emplace(fact.epoch, *fact.voted);
-        if (!is_new && vote->second != *fact.voted) {
-            violate(Invariant::kOneValidVote, fact.node,
-                    fmt::format("votes for {} and for {} in epoch {}", vote->second, *fact.voted,
-                                fact.epoch));
+    check_one_leader(event.node, event.epoch, event.leader);
+    if (event.voted) {
+        const auto [vote, is_new] = node.votes.try_emplace(event.epoch, *event.voted);
+        if (!is_new && vote->second != *event.voted) {
+            violate(Invariant::kOneValidVote, event.node,
+                    fmt::format("votes for {} and for {} in epoch {}", vote->second, *event.voted,
+                                event.epoch));
         }
     }
-    node.stored = fact;
+    node.stored = event;
 }
 
-void KraftChecker::on(const KraftStateChanged& fact) {
-    Node& node = nodes_[fact.node];
-    check_one_leader(fact.node, fact.epoch, fact.leader);
-    const bool is_first = fact.reason == KraftReason::kStarted;
-    const bool nothing_stored = !node.stored && fact.epoch == 0 && !fact.voted && !fact.leader;
-    const bool as_stored = node.stored && node.stored->epoch == fact.epoch &&
-                           node.stored->voted == fact.voted && node.stored->leader == fact.leader;
+void KraftChecker::on(const KraftStateChanged& event) {
+    Node& node = nodes_[event.node];
+    check_one_leader(event.node, event.epoch, event.leader);
+    const bool is_first = event.reason == KraftReason::kStarted;
+    const bool nothing_stored = !node.stored && event.epoch == 0 && !event.voted && !event.leader;
+    const bool as_stored = node.stored && node.stored->epoch == event.epoch &&
+                           node.stored->voted == event.voted && node.stored->leader == event.leader;
     // The first state after a start need not match the stored state that the checker knows. The
     // node may have crashed after it replaced the quorum-state file, but before it emitted the
     // event for that write.
     if (!as_stored && !nothing_stored && !is_first) {
-        violate(Invariant::kQuorumEpochStored, fact.node,
-                fmt::format("is in epoch {} and has not stored it", fact.epoch));
+        violate(Invariant::kQuorumEpochStored, event.node,
+                fmt::format("is in epoch {} and has not stored it", event.epoch));
     }
     if (!is_first) {
-        if (fact.from != node.role || fact.from_epoch != node.epoch) {
-            violate(Invariant::kValidQuorumRoles, fact.node,
+        if (event.from != node.role || event.from_epoch != node.epoch) {
+            violate(Invariant::kValidQuorumRoles, event.node,
                     "comes from a state that it was not in");
         }
-        check_transition(fact);
-        check_epoch_raise(fact);
+        check_transition(event);
+        check_epoch_raise(event);
     }
-    if (!node.is_voter && fact.to != KraftRole::kUnattached && fact.to != KraftRole::kFollower) {
-        violate(Invariant::kValidQuorumRoles, fact.node,
-                fmt::format("an observer is {}", to_string(fact.to)));
+    if (!node.is_voter && event.to != KraftRole::kUnattached && event.to != KraftRole::kFollower) {
+        violate(Invariant::kValidQuorumRoles, event.node,
+                fmt::format("an observer is {}", to_string(event.to)));
     }
-    if (fact.to == KraftRole::kUnattached && fact.voted && fact.leader) {
-        violate(Invariant::kValidQuorumRoles, fact.node,
+    if (event.to == KraftRole::kUnattached && event.voted && event.leader) {
+        violate(Invariant::kValidQuorumRoles, event.node,
                 "is unattached, voted, and knows the leader");
     }
-    node.role = fact.to;
-    node.epoch = fact.epoch;
-    node.leader = fact.leader;
-    node.voted = fact.voted;
-    if (fact.to != KraftRole::kLeader) node.writable = false;
-    epoch_max_ = std::max(epoch_max_, fact.epoch);
-    if (fact.to == KraftRole::kLeader) check_leader_completeness(fact.node);
+    node.role = event.to;
+    node.epoch = event.epoch;
+    node.leader = event.leader;
+    node.voted = event.voted;
+    if (event.to != KraftRole::kLeader) node.writable = false;
+    epoch_max_ = std::max(epoch_max_, event.epoch);
+    if (event.to == KraftRole::kLeader) check_leader_completeness(event.node);
 }
 
 void KraftChecker::check_one_leader(std::int32_t node, std::int32_t epoch,
@@ -217,138 +217,144 @@ void KraftChecker::check_one_leader(std::int32_t node, std::int32_t epoch,
     }
 }
 
-void KraftChecker::check_transition(const KraftStateChanged& fact) {
+void KraftChecker::check_transition(const KraftStateChanged& event) {
     const bool legal =
-        fact.epoch == fact.from_epoch
-            ? may_follow_in_epoch(fact.from, fact.to)
-            : fact.epoch > fact.from_epoch && may_follow_in_greater_epoch(fact.from, fact.to);
+        event.epoch == event.from_epoch
+            ? may_follow_in_epoch(event.from, event.to)
+            : event.epoch > event.from_epoch && may_follow_in_greater_epoch(event.from, event.to);
     if (!legal) {
-        violate(Invariant::kValidQuorumRoles, fact.node,
-                fmt::format("goes from {} in epoch {} to {} in epoch {}", to_string(fact.from),
-                            fact.from_epoch, to_string(fact.to), fact.epoch));
+        violate(Invariant::kValidQuorumRoles, event.node,
+                fmt::format("goes from {} in epoch {} to {} in epoch {}", to_string(event.from),
+                            event.from_epoch, to_string(event.to), event.epoch));
     }
-    const Node& node = nodes_[fact.node];
-    if (fact.to == KraftRole::kLeader &&
-        !(node.won && !node.won->pre_vote && node.won->epoch == fact.epoch)) {
-        violate(Invariant::kValidQuorumRoles, fact.node, "leads without an election");
+    const Node& node = nodes_[event.node];
+    if (event.to == KraftRole::kLeader &&
+        !(node.won && !node.won->pre_vote && node.won->epoch == event.epoch)) {
+        violate(Invariant::kValidQuorumRoles, event.node, "leads without an election");
     }
 }
 
 /// Checks who starts a new epoch. Only a candidate that won the pre-vote or a leader that resigned
 /// may start an epoch. All other nodes may only move to an epoch that already exists.
-void KraftChecker::check_epoch_raise(const KraftStateChanged& fact) {
-    if (fact.epoch <= fact.from_epoch) return;
-    const Node& node = nodes_[fact.node];
-    if (fact.to == KraftRole::kCandidate) {
-        const bool would_win = node.won && node.won->pre_vote && node.won->epoch == fact.from_epoch;
-        if (!would_win || fact.epoch != fact.from_epoch + 1) {
-            violate(Invariant::kEpochNeedsPreVote, fact.node,
+void KraftChecker::check_epoch_raise(const KraftStateChanged& event) {
+    if (event.epoch <= event.from_epoch) return;
+    const Node& node = nodes_[event.node];
+    if (event.to == KraftRole::kCandidate) {
+        const bool would_win =
+            node.won && node.won->pre_vote && node.won->epoch == event.from_epoch;
+        if (!would_win || event.epoch != event.from_epoch + 1) {
+            violate(Invariant::kEpochNeedsPreVote, event.node,
                     fmt::format("begins epoch {} without a majority that would "
                                 "vote for it",
-                                fact.epoch));
+                                event.epoch));
         }
-    } else if (fact.from == KraftRole::kResigned && fact.epoch == fact.from_epoch + 1) {
+    } else if (event.from == KraftRole::kResigned && event.epoch == event.from_epoch + 1) {
         return;
-    } else if (fact.epoch > epoch_max_) {
-        violate(Invariant::kEpochNeedsPreVote, fact.node,
-                fmt::format("learns of epoch {}, in which no node is", fact.epoch));
+    } else if (event.epoch > epoch_max_) {
+        violate(Invariant::kEpochNeedsPreVote, event.node,
+                fmt::format("learns of epoch {}, in which no node is", event.epoch));
     }
 }
 
-void KraftChecker::on(const KraftVoteAnswered& fact) {
-    Node& node = nodes_[fact.node];
-    if (!fact.granted) return;
-    grants_[{fact.epoch, fact.candidate, fact.pre_vote}].insert(fact.node);
-    if (!fact.pre_vote && is_forgetful(fact.node)) {
-        forgetful_grants_.insert({fact.epoch, fact.node});
+void KraftChecker::on(const KraftVoteDecided& event) {
+    Node& node = nodes_[event.node];
+    if (!event.granted) return;
+    grants_[{event.epoch, event.candidate, event.pre_vote}].insert(event.node);
+    if (!event.pre_vote && is_forgetful(event.node)) {
+        forgetful_grants_.insert({event.epoch, event.node});
     }
-    const bool behind = std::tie(fact.candidate_last_epoch, fact.candidate_log_end) <
-                        std::tie(fact.own_last_epoch, fact.own_log_end);
-    if (behind) violate(Invariant::kOneValidVote, fact.node, "votes for a candidate that has less");
-    if (fact.own_log_end != node.log_end)
-        violate(Invariant::kOneValidVote, fact.node, "has another log than it says");
-    if (fact.pre_vote) {
-        if (fact.own_epoch != node.epoch)
-            violate(Invariant::kEpochNeedsPreVote, fact.node, "a pre-vote changed its epoch");
+    const bool behind = std::tie(event.candidate_last_epoch, event.candidate_log_end) <
+                        std::tie(event.own_last_epoch, event.own_log_end);
+    if (behind)
+        violate(Invariant::kOneValidVote, event.node, "votes for a candidate that has less");
+    if (event.own_log_end != node.log_end)
+        violate(Invariant::kOneValidVote, event.node, "has another log than it says");
+    if (event.pre_vote) {
+        if (event.own_epoch != node.epoch)
+            violate(Invariant::kEpochNeedsPreVote, event.node, "a pre-vote changed its epoch");
         return;
     }
-    if (!node.stored || node.stored->epoch != fact.epoch || node.stored->voted != fact.candidate) {
-        violate(Invariant::kOneValidVote, fact.node, "grants a vote that it has not stored");
+    if (!node.stored || node.stored->epoch != event.epoch ||
+        node.stored->voted != event.candidate) {
+        violate(Invariant::kOneValidVote, event.node, "grants a vote that it has not stored");
     }
 }
 
-void KraftChecker::on(const KraftVoteCounted& fact) {
-    const Node& node = nodes_[fact.node];
-    const KraftRole needed = fact.pre_vote ? KraftRole::kProspective : KraftRole::kCandidate;
-    if (node.role != needed || node.epoch != fact.epoch) {
-        violate(Invariant::kValidQuorumRoles, fact.node, "counts a vote though it does not run");
+void KraftChecker::on(const KraftVoteCounted& event) {
+    const Node& node = nodes_[event.node];
+    const KraftRole needed = event.pre_vote ? KraftRole::kProspective : KraftRole::kCandidate;
+    if (node.role != needed || node.epoch != event.epoch) {
+        violate(Invariant::kValidQuorumRoles, event.node, "counts a vote though it does not run");
     }
 }
 
-void KraftChecker::on(const KraftElectionWon& fact) {
-    Node& node = nodes_[fact.node];
-    std::set<std::int32_t> granted(fact.granted.begin(), fact.granted.end());
+void KraftChecker::on(const KraftElectionWon& event) {
+    Node& node = nodes_[event.node];
+    std::set<std::int32_t> granted(event.granted.begin(), event.granted.end());
     if (granted.size() < majority()) {
-        violate(Invariant::kOneQuorumLeader, fact.node,
+        violate(Invariant::kOneQuorumLeader, event.node,
                 fmt::format("wins with {} votes", granted.size()));
     }
-    const auto& given = grants_[{fact.epoch, fact.node, fact.pre_vote}];
+    const auto& given = grants_[{event.epoch, event.node, event.pre_vote}];
     for (const std::int32_t voter : granted) {
-        if (voter != fact.node && !given.contains(voter)) {
-            violate(Invariant::kOneValidVote, fact.node,
+        if (voter != event.node && !given.contains(voter)) {
+            violate(Invariant::kOneValidVote, event.node,
                     fmt::format("counts a vote that {} did not give", voter));
         }
     }
-    if (!fact.pre_vote) note_forgetful_majority(fact);
-    node.won = fact;
+    if (!event.pre_vote) note_forgetful_majority(event);
+    node.won = event;
 }
 
 // --- Replication.
 
-void KraftChecker::on(const KraftReplicaProgressed& fact) {
-    const Node& node = nodes_[fact.node];
-    if (node.role != KraftRole::kLeader || node.epoch != fact.epoch) {
-        violate(Invariant::kValidQuorumRoles, fact.node, "counts replicas though it does not lead");
+void KraftChecker::on(const KraftReplicaProgressed& event) {
+    const Node& node = nodes_[event.node];
+    if (node.role != KraftRole::kLeader || node.epoch != event.epoch) {
+        violate(Invariant::kValidQuorumRoles, event.node,
+                "counts replicas though it does not lead");
     }
 }
 
-void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
-    Node& node = nodes_[fact.node];
-    if (node.high_watermark && fact.to <= *node.high_watermark) {
-        violate(Invariant::kValidQuorumHighWatermark, fact.node,
-                fmt::format("high watermark {} became {}", *node.high_watermark, fact.to));
+void KraftChecker::on(const KraftHighWatermarkAdvanced& event) {
+    Node& node = nodes_[event.node];
+    if (node.high_watermark && event.to <= *node.high_watermark) {
+        violate(Invariant::kValidQuorumHighWatermark, event.node,
+                fmt::format("high watermark {} became {}", *node.high_watermark, event.to));
     }
-    if (fact.to > node.log_end)
-        violate(Invariant::kValidQuorumHighWatermark, fact.node, "high watermark beyond the log");
-    if (fact.as_leader && node.role != KraftRole::kLeader) {
-        violate(Invariant::kValidQuorumRoles, fact.node, "commits though it does not lead");
+    if (event.to > node.log_end)
+        violate(Invariant::kValidQuorumHighWatermark, event.node, "high watermark beyond the log");
+    if (event.as_leader && node.role != KraftRole::kLeader) {
+        violate(Invariant::kValidQuorumRoles, event.node, "commits though it does not lead");
     }
-    if (fact.as_leader) {
-        std::int64_t& committed = committed_by_[fact.epoch];
-        committed = std::max(committed, fact.to);
-        high_watermark_max_ = std::max(high_watermark_max_.value_or(0), fact.to);
+    if (event.as_leader) {
+        std::int64_t& committed = committed_by_[event.epoch];
+        committed = std::max(committed, event.to);
+        high_watermark_max_ = std::max(high_watermark_max_.value_or(0), event.to);
         auto& last = leader_high_watermark_;
-        if (last && fact.epoch >= last->first && fact.to < last->second) {
-            violate(Invariant::kValidQuorumHighWatermark, fact.node,
-                    fmt::format("the leader's high watermark {} became {}", last->second, fact.to));
+        if (last && event.epoch >= last->first && event.to < last->second) {
+            violate(
+                Invariant::kValidQuorumHighWatermark, event.node,
+                fmt::format("the leader's high watermark {} became {}", last->second, event.to));
         }
-        if (!last || fact.epoch >= last->first) last = {fact.epoch, fact.to};
+        if (!last || event.epoch >= last->first) last = {event.epoch, event.to};
     }
     const std::int64_t from = std::max(node.high_watermark.value_or(0), node.log_start);
-    node.high_watermark = fact.to;
-    if (!fact.as_leader && fact.to > committed_end_) {
-        violate(Invariant::kMetadataLogsMatch, fact.node,
+    node.high_watermark = event.to;
+    if (!event.as_leader && event.to > committed_end_) {
+        violate(Invariant::kMetadataLogsMatch, event.node,
                 "a follower knows of something committed that no leader did");
     }
-    check_committed(fact.node, from, fact.to);
-    if (!fact.as_leader) return;
-    check_majority_holds_committed(fact.node);
+    check_committed(event.node, from, event.to);
+    if (!event.as_leader) return;
+    check_majority_holds_committed(event.node);
     // A record from an earlier epoch is not safe just because a majority has the record.
     // Source: Raft, 5.4.2.
-    const auto next = node.log.lower_bound(fact.to);
-    if (next != node.log.begin() && std::prev(next)->second.epoch < fact.epoch) {
-        violate(Invariant::kMajorityHasCommitted, fact.node,
-                fmt::format("commits below {} without a record of epoch {}", fact.to, fact.epoch));
+    const auto next = node.log.lower_bound(event.to);
+    if (next != node.log.begin() && std::prev(next)->second.epoch < event.epoch) {
+        violate(
+            Invariant::kMajorityHasCommitted, event.node,
+            fmt::format("commits below {} without a record of epoch {}", event.to, event.epoch));
     }
 }
 
@@ -418,117 +424,119 @@ std::size_t KraftChecker::majority() const {
 
 /// Handles a node that starts with a snapshot but no log segment. The checker treats the new log
 /// like an empty log that was loaded from the disk.
-void KraftChecker::on(const LogCreated& fact) {
-    if (fact.log_start == 0) return;
+void KraftChecker::on(const LogCreated& event) {
+    if (event.log_start == 0) return;
     LogLoaded empty{};
-    empty.broker = fact.broker;
-    empty.log_start = empty.log_end = fact.log_start;
+    empty.broker = event.broker;
+    empty.log_start = empty.log_end = event.log_start;
     on(empty);
 }
 
-void KraftChecker::on(const LogLoaded& fact) {
-    Node& node = nodes_[fact.broker];
+void KraftChecker::on(const LogLoaded& event) {
+    Node& node = nodes_[event.broker];
     node.are_snapshots_known = false;
     const std::int64_t truncated_end = std::exchange(node.truncated_end, 0);
-    const bool is_undone = fact.log_end > node.log_end || fact.log_start < node.log_start;
-    if (is_undone && fact.log_end <= truncated_end) {
+    const bool is_undone = event.log_end > node.log_end || event.log_start < node.log_start;
+    if (is_undone && event.log_end <= truncated_end) {
         node.log.merge(node.truncated);
-    } else if (fact.log_end > std::max(node.log_end, fact.log_start) && !node.forgetful_up_to) {
+    } else if (event.log_end > std::max(node.log_end, event.log_start) && !node.forgetful_up_to) {
         // A damaged base offset can lengthen a log. The LogChecker verifies that there is damage.
-        violate(Invariant::kMetadataLogsMatch, fact.broker, "finds records that it never appended");
+        violate(Invariant::kMetadataLogsMatch, event.broker,
+                "finds records that it never appended");
     }
     const std::int64_t before = node.log_end;
-    node.log.erase(node.log.lower_bound(fact.log_end), node.log.end());
-    node.log_end = fact.log_end;
-    node.log_start = fact.log_start;
+    node.log.erase(node.log.lower_bound(event.log_end), node.log.end());
+    node.log_end = event.log_end;
+    node.log_start = event.log_start;
     node.high_watermark = std::nullopt;
-    if (fact.log_end >= before) return;
-    const bool is_single_voter = voters_.size() == 1 && voters_.contains(fact.broker);
-    if (is_single_voter && node.forgetful_up_to && fact.log_end < committed_end_) {
+    if (event.log_end >= before) return;
+    const bool is_single_voter = voters_.size() == 1 && voters_.contains(event.broker);
+    if (is_single_voter && node.forgetful_up_to && event.log_end < committed_end_) {
         // The only voter of a quorum commits records before they are on its disk, so it can lose
         // committed records without any election. Stop counting the lost records as committed.
-        committed_.erase(committed_.lower_bound(fact.log_end), committed_.end());
-        committed_end_ = fact.log_end;
+        committed_.erase(committed_.lower_bound(event.log_end), committed_.end());
+        committed_end_ = event.log_end;
         if (leader_high_watermark_) {
-            leader_high_watermark_->second = std::min(leader_high_watermark_->second, fact.log_end);
+            leader_high_watermark_->second =
+                std::min(leader_high_watermark_->second, event.log_end);
         }
-        const FatalElection lost{.voter = fact.broker,
-                                 .leader = fact.broker,
+        const FatalElection lost{.voter = event.broker,
+                                 .leader = event.broker,
                                  .epoch = epoch_max_,
                                  .won_at = violations_.event(),
                                  .seen_at = violations_.event()};
         metadata_lost_ = metadata_lost_.value_or(lost);
     }
-    check_majority_holds_committed(fact.broker);
+    check_majority_holds_committed(event.broker);
 }
 
-void KraftChecker::on(const BatchAppended& fact) {
-    Node& node = nodes_[fact.broker];
+void KraftChecker::on(const BatchAppended& event) {
+    Node& node = nodes_[event.broker];
     node.truncated_end = 0;
-    if (fact.base != node.log_end) {
-        violate(Invariant::kMetadataLogsMatch, fact.broker,
-                fmt::format("appends at {} behind {}", fact.base, node.log_end));
+    if (event.base != node.log_end) {
+        violate(Invariant::kMetadataLogsMatch, event.broker,
+                fmt::format("appends at {} behind {}", event.base, node.log_end));
     }
-    if (!node.log.empty() && node.log.rbegin()->second.epoch > fact.leader_epoch) {
-        violate(Invariant::kMetadataLogsMatch, fact.broker, "appends a batch of an older epoch");
+    if (!node.log.empty() && node.log.rbegin()->second.epoch > event.leader_epoch) {
+        violate(Invariant::kMetadataLogsMatch, event.broker, "appends a batch of an older epoch");
     }
-    node.log[fact.base] = {.end = fact.end, .epoch = fact.leader_epoch, .crc = fact.crc};
-    node.log_end = fact.end;
-    if (node.forgetful_up_to) (void)is_forgetful(fact.broker);
-    if (fact.origin == AppendedBy::kRaftLeader &&
-        (node.role != KraftRole::kLeader || node.epoch != fact.leader_epoch)) {
-        violate(Invariant::kValidQuorumRoles, fact.broker, "appends though it does not lead");
+    node.log[event.base] = {.end = event.end, .epoch = event.leader_epoch, .crc = event.crc};
+    node.log_end = event.end;
+    if (node.forgetful_up_to) (void)is_forgetful(event.broker);
+    if (event.origin == AppendedBy::kRaftLeader &&
+        (node.role != KraftRole::kLeader || node.epoch != event.leader_epoch)) {
+        violate(Invariant::kValidQuorumRoles, event.broker, "appends though it does not lead");
     }
 }
 
-void KraftChecker::on(const LogTruncated& fact) {
-    Node& node = nodes_[fact.broker];
-    if (node.high_watermark && fact.to < *node.high_watermark) {
-        violate(Invariant::kQuorumKeepsCommitted, fact.broker,
-                fmt::format("drops down to {} what is committed below {}", fact.to,
+void KraftChecker::on(const LogTruncated& event) {
+    Node& node = nodes_[event.broker];
+    if (node.high_watermark && event.to < *node.high_watermark) {
+        violate(Invariant::kQuorumKeepsCommitted, event.broker,
+                fmt::format("drops down to {} what is committed below {}", event.to,
                             *node.high_watermark));
     }
-    node.truncated = Log(node.log.lower_bound(fact.to), node.log.end());
+    node.truncated = Log(node.log.lower_bound(event.to), node.log.end());
     node.truncated_end = node.log_end;
-    node.log.erase(node.log.lower_bound(fact.to), node.log.end());
-    node.log_end = fact.to;
-    check_majority_holds_committed(fact.broker);
+    node.log.erase(node.log.lower_bound(event.to), node.log.end());
+    node.log_end = event.to;
+    check_majority_holds_committed(event.broker);
 }
 
-void KraftChecker::on(const LogRestarted& fact) {
-    Node& node = nodes_[fact.broker];
+void KraftChecker::on(const LogRestarted& event) {
+    Node& node = nodes_[event.broker];
     node.truncated = std::exchange(node.log, {});
     node.truncated_end = node.log_end;
-    node.log_start = fact.at;
-    node.log_end = fact.at;
-    check_majority_holds_committed(fact.broker);
-    check_snapshot_at_log_start(fact.broker);
+    node.log_start = event.at;
+    node.log_end = event.at;
+    check_majority_holds_committed(event.broker);
+    check_snapshot_at_log_start(event.broker);
 }
 
-void KraftChecker::on(const LogStartMoved& fact) {
-    Node& node = nodes_[fact.broker];
-    node.log_start = fact.to;
-    check_snapshot_at_log_start(fact.broker);
+void KraftChecker::on(const LogStartMoved& event) {
+    Node& node = nodes_[event.broker];
+    node.log_start = event.to;
+    check_snapshot_at_log_start(event.broker);
 }
 
 // --- Snapshots.
 
-void KraftChecker::on(const KraftSnapshotCreated& fact) {
-    Node& node = nodes_[fact.node];
-    if (!fact.fetched && (!node.high_watermark || fact.end > *node.high_watermark)) {
-        violate(Invariant::kSnapshotIsCommitted, fact.node,
+void KraftChecker::on(const KraftSnapshotCreated& event) {
+    Node& node = nodes_[event.node];
+    if (!event.fetched && (!node.high_watermark || event.end > *node.high_watermark)) {
+        violate(Invariant::kSnapshotIsCommitted, event.node,
                 "takes a snapshot of what is not committed");
     }
-    if (fact.end > committed_end_) {
-        violate(Invariant::kSnapshotIsCommitted, fact.node,
+    if (event.end > committed_end_) {
+        violate(Invariant::kSnapshotIsCommitted, event.node,
                 "has a snapshot of what is not committed");
     }
-    node.snapshots.insert(fact.end);
+    node.snapshots.insert(event.end);
 }
 
-void KraftChecker::on(const KraftSnapshotDeleted& fact) {
-    nodes_[fact.node].snapshots.erase(fact.end);
-    check_snapshot_at_log_start(fact.node);
+void KraftChecker::on(const KraftSnapshotDeleted& event) {
+    nodes_[event.node].snapshots.erase(event.end);
+    check_snapshot_at_log_start(event.node);
 }
 
 void KraftChecker::check_snapshot_at_log_start(std::int32_t id) {
@@ -540,34 +548,35 @@ void KraftChecker::check_snapshot_at_log_start(std::int32_t id) {
     }
 }
 
-void KraftChecker::on(const KraftSnapshotLoaded& fact) {
-    const Node& node = nodes_[fact.node];
-    if (node.writable || fact.writable) {
-        violate(Invariant::kLeaderLoadsNoSnapshot, fact.node,
+void KraftChecker::on(const KraftSnapshotLoaded& event) {
+    const Node& node = nodes_[event.node];
+    if (node.writable || event.writable) {
+        violate(Invariant::kLeaderLoadsNoSnapshot, event.node,
                 "a leader that may append loads a snapshot");
     }
-    if (!node.snapshots.contains(fact.end)) {
-        violate(Invariant::kSnapshotIsCommitted, fact.node,
+    if (!node.snapshots.contains(event.end)) {
+        violate(Invariant::kSnapshotIsCommitted, event.node,
                 "loads a snapshot that it does not have");
     }
 }
 
-void KraftChecker::on(const KraftLeadershipClaimed& fact) {
-    Node& node = nodes_[fact.node];
-    if (node.role != KraftRole::kLeader || node.epoch != fact.epoch) {
-        violate(Invariant::kValidQuorumRoles, fact.node,
+void KraftChecker::on(const KraftLeadershipClaimed& event) {
+    Node& node = nodes_[event.node];
+    if (node.role != KraftRole::kLeader || node.epoch != event.epoch) {
+        violate(Invariant::kValidQuorumRoles, event.node,
                 "claims leadership though it does not lead");
     }
-    if (fact.applied <= fact.epoch_start || node.high_watermark.value_or(0) <= fact.epoch_start) {
-        violate(Invariant::kQuorumLeaderHasCommitted, fact.node,
+    if (event.applied <= event.epoch_start ||
+        node.high_watermark.value_or(0) <= event.epoch_start) {
+        violate(Invariant::kQuorumLeaderHasCommitted, event.node,
                 "claims leadership before it has all that was committed");
     }
     node.writable = true;
 }
 
-void KraftChecker::on(const KraftFailed& fact) {
-    if (fact.truncates_committed) {
-        violate(Invariant::kQuorumKeepsCommitted, fact.node, fact.why);
+void KraftChecker::on(const KraftFailed& event) {
+    if (event.truncates_committed) {
+        violate(Invariant::kQuorumKeepsCommitted, event.node, event.why);
     }
 }
 

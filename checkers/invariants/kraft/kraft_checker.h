@@ -11,7 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/violation.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -28,7 +28,7 @@ namespace assize::checkers {
 class KraftChecker {
 public:
     using Events =
-        EventOfAll<model::KraftFacts,
+        EventOfAll<model::KraftEvents,
                    EventOf<model::LogCreated, model::LogLoaded, model::BatchAppended,
                            model::LogTruncated, model::LogRestarted, model::LogStartMoved>>;
 
@@ -94,38 +94,38 @@ private:
     };
 
     // These functions handle events about the quorum.
-    void on(const model::KraftStarted& fact);
-    void on(const model::KraftElectionStored& fact);
-    void on(const model::KraftStateChanged& fact);
-    void on(const model::KraftVoteAnswered& fact);
-    void on(const model::KraftVoteCounted& fact);
-    void on(const model::KraftElectionWon& fact);
-    void on(const model::KraftReplicaProgressed& fact);
-    void on(const model::KraftHighWatermarkAdvanced& fact);
-    void on(const model::KraftSnapshotCreated& fact);
-    void on(const model::KraftSnapshotDeleted& fact);
-    void on(const model::KraftSnapshotLoaded& fact);
-    void on(const model::KraftLeadershipClaimed& fact);
-    void on(const model::KraftFailed& fact);
+    void on(const model::KraftStarted& event);
+    void on(const model::KraftElectionStored& event);
+    void on(const model::KraftStateChanged& event);
+    void on(const model::KraftVoteDecided& event);
+    void on(const model::KraftVoteCounted& event);
+    void on(const model::KraftElectionWon& event);
+    void on(const model::KraftReplicaProgressed& event);
+    void on(const model::KraftHighWatermarkAdvanced& event);
+    void on(const model::KraftSnapshotCreated& event);
+    void on(const model::KraftSnapshotDeleted& event);
+    void on(const model::KraftSnapshotLoaded& event);
+    void on(const model::KraftLeadershipClaimed& event);
+    void on(const model::KraftFailed& event);
     // These functions handle events about metadata logs.
-    void on(const model::LogCreated& fact);
-    void on(const model::LogLoaded& fact);
-    void on(const model::BatchAppended& fact);
-    void on(const model::LogTruncated& fact);
-    void on(const model::LogRestarted& fact);
-    void on(const model::LogStartMoved& fact);
+    void on(const model::LogCreated& event);
+    void on(const model::LogLoaded& event);
+    void on(const model::BatchAppended& event);
+    void on(const model::LogTruncated& event);
+    void on(const model::LogRestarted& event);
+    void on(const model::LogStartMoved& event);
 
     void check_one_leader(std::int32_t node, std::int32_t epoch,
                           const std::optional<std::int32_t>& leader);
-    void check_transition(const model::KraftStateChanged& fact);
-    void check_epoch_raise(const model::KraftStateChanged& fact);
+    void check_transition(const model::KraftStateChanged& event);
+    void check_epoch_raise(const model::KraftStateChanged& event);
     void check_leader_completeness(std::int32_t node);
     void check_majority_holds_committed(std::int32_t about);
     void check_snapshot_at_log_start(std::int32_t node);
     void check_committed(std::int32_t node, std::int64_t from, std::int64_t to);
-    void learn_stored(const model::KraftStarted& fact, Node& node);
+    void learn_stored(const model::KraftStarted& event, Node& node);
     bool is_forgetful(std::int32_t node);
-    void note_forgetful_majority(const model::KraftElectionWon& fact);
+    void note_forgetful_majority(const model::KraftElectionWon& event);
     /// Returns true if the node has the committed records below `end`, or a snapshot of them.
     bool holds(const Node& node, std::int64_t end) const;
     std::size_t majority() const;

@@ -11,7 +11,7 @@
 #include "checkers/state/cluster/log_files.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -57,19 +57,19 @@ private:
     };
     using ReplicaRef = ReplicaLocation;
 
-    void on(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
-    void on(const model::IndexEntriesAdded& fact, const ReplicaRef& replica_ref);
-    void on(const model::SegmentIndexed& fact, const ReplicaRef& replica_ref);
-    void on(const model::TimestampLookedUp& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogCreated& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogTruncated& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogTruncationFlushed& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogRestarted& fact, const ReplicaRef& replica_ref);
-    void on(const model::SegmentRolled& fact, const ReplicaRef& replica_ref);
-    void on(const model::SegmentDeleted& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogCleaned& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogSetAside& fact, const ReplicaRef& replica_ref);
+    void on(const model::BatchAppended& event, const ReplicaRef& replica_ref);
+    void on(const model::IndexEntriesAdded& event, const ReplicaRef& replica_ref);
+    void on(const model::SegmentIndexed& event, const ReplicaRef& replica_ref);
+    void on(const model::TimestampLookedUp& event, const ReplicaRef& replica_ref);
+    void on(const model::LogCreated& event, const ReplicaRef& replica_ref);
+    void on(const model::LogLoaded& event, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncated& event, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncationFlushed& event, const ReplicaRef& replica_ref);
+    void on(const model::LogRestarted& event, const ReplicaRef& replica_ref);
+    void on(const model::SegmentRolled& event, const ReplicaRef& replica_ref);
+    void on(const model::SegmentDeleted& event, const ReplicaRef& replica_ref);
+    void on(const model::LogCleaned& event, const ReplicaRef& replica_ref);
+    void on(const model::LogSetAside& event, const ReplicaRef& replica_ref);
 
     Log* find(const ReplicaRef& replica_ref);
     bool is_judged(const ReplicaRef& replica_ref) const;

@@ -15,9 +15,9 @@ void LogChecker::on_event(const Events& event) {
                    DuplicateRecognized, LeaderEpochAssigned, LogTruncated, LogTruncationFlushed,
                    LogRestarted, SegmentRolled, SegmentDeleted, LogCleaned, LogStartMoved,
                    LogClosed, LogSetAside, TruncationDecided>(
-        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            const BrokerId broker(fact.broker);
-            on(fact, {partition, partition.replicas[broker], broker});
+        shadows_, event, [&](const auto& payload, PartitionShadow& partition) {
+            const BrokerId broker(payload.broker);
+            on(payload, {partition, partition.replicas[broker], broker});
         });
 }
 
@@ -30,58 +30,58 @@ void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std
 
 // --- Appending -----------------------------------------------------------------------------
 
-void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const BatchAppended& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const Offset base(fact.base), end(fact.end);
+    const Offset base(event.base), end(event.end);
     if (!replica.exists) {  // The log is older than the trace.
         replica.exists = true;
         replica.log_start = replica.end = base;
     }
     // A follower may skip offsets if the leader's log is compacted or starts at a later offset.
-    const bool may_skip = fact.origin == AppendedBy::kReplication;
+    const bool may_skip = event.origin == AppendedBy::kReplication;
     if (end <= base || base < replica.end || (base > replica.end && !may_skip)) {
         violate(Invariant::kContiguousBatches, replica_ref,
                 fmt::format("a batch that begins at {}", replica.end.value()),
-                fmt::format("one of [{}, {})", fact.base, fact.end));
+                fmt::format("one of [{}, {})", event.base, event.end));
     }
     if (const auto last = replica.last_epoch(replica_ref.partition.removed);
-        last && LeaderEpoch(fact.leader_epoch) < *last) {
+        last && LeaderEpoch(event.leader_epoch) < *last) {
         violate(Invariant::kLogEpochsIncrease, replica_ref,
                 fmt::format("an epoch of at least {}", last->value()),
-                fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
+                fmt::format("a batch at {} of epoch {}", event.base, event.leader_epoch));
     }
-    if (fact.origin == AppendedBy::kReplication) {
-        skip(fact, replica_ref);
-        copy(fact, replica_ref);
+    if (event.origin == AppendedBy::kReplication) {
+        skip(event, replica_ref);
+        copy(event, replica_ref);
     } else {
-        write(fact, replica_ref);
+        write(event, replica_ref);
     }
     replica.before_cut.reset();
-    replica.runs.append(fact.base, fact.end, fact.leader_epoch);
+    replica.runs.append(event.base, event.end, event.leader_epoch);
     replica.end = std::max(replica.end, end);
     replica.appended_at = violations_.event();
 }
 
 /// Stores a batch that a leader wrote, so that the followers' copies can be compared with it.
-void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref) {
-    WrittenInEpoch& written = replica_ref.partition.epochs[LeaderEpoch(fact.leader_epoch)];
+void LogChecker::write(const BatchAppended& event, const ReplicaRef& replica_ref) {
+    WrittenInEpoch& written = replica_ref.partition.epochs[LeaderEpoch(event.leader_epoch)];
     const ReplicaShadow& replica = replica_ref.replica;
     auto& batches = written.batches;
-    if (batches.empty() && !replica.runs.empty() && replica.runs.end() == fact.base &&
-        replica.runs.last_epoch() != fact.leader_epoch) {
+    if (batches.empty() && !replica.runs.empty() && replica.runs.end() == event.base &&
+        replica.runs.last_epoch() != event.leader_epoch) {
         written.epoch_before = LeaderEpoch(replica.runs.last_epoch());
     }
-    const BatchMark mark{.base = Offset(fact.base),
-                         .count = static_cast<std::uint32_t>(fact.end - fact.base),
-                         .crc = fact.crc,
+    const BatchMark mark{.base = Offset(event.base),
+                         .count = static_cast<std::uint32_t>(event.end - event.base),
+                         .crc = event.crc,
                          .written_at = violations_.event()};
     if (!batches.empty() && batches.back().end() > mark.base) {
         const auto first = std::ranges::lower_bound(batches, mark.base, {}, &BatchMark::base);
         if (!written.forked_from || mark.base < *written.forked_from) {
             violate(Invariant::kRecordsNeverChange, replica_ref,
-                    fmt::format("offset {} of epoch {} to be written once", fact.base,
-                                fact.leader_epoch),
-                    fmt::format("another batch [{}, {}) there", fact.base, fact.end),
+                    fmt::format("offset {} of epoch {} to be written once", event.base,
+                                event.leader_epoch),
+                    fmt::format("another batch [{}, {}) there", event.base, event.end),
                     {first == batches.end() ? batches.back().written_at : first->written_at});
         }
         batches.erase(first, batches.end());
@@ -89,40 +89,41 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
     batches.push_back(mark);
     // After records were lost, the latest leader may reuse the offsets of deleted records. Offsets
     // from this batch onward therefore no longer count as removed.
-    if (LeaderEpoch(fact.leader_epoch) == replica_ref.partition.epochs.rbegin()->first) {
-        replica_ref.partition.removed.cut_end(fact.base);
+    if (LeaderEpoch(event.leader_epoch) == replica_ref.partition.epochs.rbegin()->first) {
+        replica_ref.partition.removed.cut_end(event.base);
     }
 }
 
 /// Handles a follower that skips offsets because compaction has removed them from the leader's log.
 /// The follower will never receive these records, so the checker treats them as copied.
-void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+void LogChecker::skip(const BatchAppended& event, const ReplicaRef& replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const Offset base(fact.base);
+    const Offset base(event.base);
     if (base <= replica.end || base > replica_ref.partition.cleaned_end) return;
     replica.gaps.push_back({.begin = replica.end, .end = base});
-    replica_ref.partition.removed.add(replica.end.value(), fact.base);
+    replica_ref.partition.removed.add(replica.end.value(), event.base);
     const EpochRuns* all = replica_ref.partition.runs_before_cleaning(replica.end, base);
-    if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end.value(), fact.base);
+    if (all && all != &replica.runs)
+        replica.runs.append_from(*all, replica.end.value(), event.base);
 }
 
 /// Checks that a follower's copy of a batch equals the original batch that the leader wrote.
-void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) {
-    const LeaderEpoch epoch(fact.leader_epoch);
-    const Offset base(fact.base), end(fact.end);
+void LogChecker::copy(const BatchAppended& event, const ReplicaRef& replica_ref) {
+    const LeaderEpoch epoch(event.leader_epoch);
+    const Offset base(event.base), end(event.end);
     const WrittenInEpoch& written = replica_ref.partition.epochs[epoch];
     if (written.forked_from && base >= *written.forked_from) return;
     const BatchMark* original = written.find(base);
     const bool may_differ = end <= replica_ref.partition.cleaned_end;
-    if (!original || original->end() != end || (original->crc != fact.crc && !may_differ)) {
-        violate(
-            Invariant::kLogsMatch, replica_ref,
-            original
-                ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}", fact.base,
-                              original->end().value(), fact.leader_epoch, original->crc)
-                : fmt::format("a batch that a leader of epoch {} wrote", fact.leader_epoch),
-            fmt::format("[{}, {}) with checksum {}", fact.base, fact.end, fact.crc),
-            {original ? original->written_at : sim::EventId(0)});
+    if (!original || original->end() != end || (original->crc != event.crc && !may_differ)) {
+        violate(Invariant::kLogsMatch, replica_ref,
+                original
+                    ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
+                                  event.base, original->end().value(), event.leader_epoch,
+                                  original->crc)
+                    : fmt::format("a batch that a leader of epoch {} wrote", event.leader_epoch),
+                fmt::format("[{}, {}) with checksum {}", event.base, event.end, event.crc),
+                {original ? original->written_at : sim::EventId(0)});
         return;
     }
     const ReplicaShadow& replica = replica_ref.replica;
@@ -130,46 +131,46 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     const bool is_first = original == &written.batches.front();
     const auto epoch_before = is_first ? written.epoch_before : std::optional(epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
-    if (replica.runs.empty() || replica.runs.end() != fact.base) return;
-    if (replica_ref.partition.removed.contains(fact.base - 1)) return;
+    if (replica.runs.empty() || replica.runs.end() != event.base) return;
+    if (replica_ref.partition.removed.contains(event.base - 1)) return;
     if (replica.runs.last_epoch() != epoch_before->value()) {
         violate(Invariant::kLogsMatch, replica_ref,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
-                            epoch_before->value(), fact.base, fact.leader_epoch),
+                            epoch_before->value(), event.base, event.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
                 {replica.appended_at, original->written_at});
     }
 }
 
-void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const DuplicateRecognized& event, ReplicaRef replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
-    if (Offset(fact.end) <= replica.log_start) return;
+    if (Offset(event.end) <= replica.log_start) return;
     // Look up the epoch at the batch's first remaining offset, because DeleteRecords can move the
     // log start offset into the middle of the batch.
-    const auto epoch = replica.epoch_at(std::max(Offset(fact.base), replica.log_start));
+    const auto epoch = replica.epoch_at(std::max(Offset(event.base), replica.log_start));
     const WrittenInEpoch* written = epoch ? &replica_ref.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
-    const BatchMark* batch = written ? written->find(Offset(fact.base)) : nullptr;
-    if (!batch || batch->end() != Offset(fact.end)) {
+    const BatchMark* batch = written ? written->find(Offset(event.base)) : nullptr;
+    if (!batch || batch->end() != Offset(event.end)) {
         violate(Invariant::kProducerStateMatchesLog, replica_ref,
-                fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
+                fmt::format("a batch [{}, {}) in the log", event.base, event.end),
                 "none, though another is refused as its duplicate");
     }
 }
 
-void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LeaderEpochAssigned& event, ReplicaRef replica_ref) {
     if (const auto last = replica_ref.replica.last_epoch(replica_ref.partition.removed);
-        last && LeaderEpoch(fact.leader_epoch) < *last) {
+        last && LeaderEpoch(event.leader_epoch) < *last) {
         violate(Invariant::kLogEpochsIncrease, replica_ref,
                 fmt::format("an epoch of at least {}", last->value()),
-                fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
+                fmt::format("epoch {} noted at {}", event.leader_epoch, event.start));
     }
 }
 
 // --- Truncation ----------------------------------------------------------------------------
 
-void LogChecker::on(const TruncationDecided& fact, ReplicaRef replica_ref) {
-    if (fact.cause == "leader_ends_before") replica_ref.replica.cut_by_length = true;
+void LogChecker::on(const TruncationDecided& event, ReplicaRef replica_ref) {
+    if (event.cause == "leader_ends_before") replica_ref.replica.cut_by_length = true;
 }
 
 /// Returns the end offset of the batches that remain after a truncation at `cut_at`. If `cut_at` is
@@ -201,24 +202,24 @@ void LogChecker::cut_gaps(const ReplicaRef& replica_ref, Offset cut_at) {
     if (end < cut_at) gaps.push_back({.begin = end, .end = cut_at});
 }
 
-void LogChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogTruncated& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const Offset to(fact.to);
-    if (replica.exists && (Offset(fact.from) != replica.end || fact.to > fact.from)) {
+    const Offset to(event.to);
+    if (replica.exists && (Offset(event.from) != replica.end || event.to > event.from)) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a cut of a log that ends at {}", replica.end.value()),
-                fmt::format("one from {} to {}", fact.from, fact.to));
+                fmt::format("one from {} to {}", event.from, event.to));
     }
     replica.exists = true;
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
     cut_gaps(replica_ref, to);
     replica.cleaned_end = std::min(replica.cleaned_end, to);
-    replica.runs.cut_end(fact.to);
+    replica.runs.cut_end(event.to);
     replica.end = to;
-    replica.log_start = Offset(fact.log_start);
-    replica.high_watermark = Offset(fact.high_watermark);
+    replica.log_start = Offset(event.log_start);
+    replica.high_watermark = Offset(event.high_watermark);
     replica.lowered_from = std::min(replica.lowered_from, to);
-    replica.recovery_point = Offset(fact.recovery_point);
+    replica.recovery_point = Offset(event.recovery_point);
     auto& segments = replica.segments;
     while (segments.size() > 1 && segments.back() >= to) segments.pop_back();
     check_bounds(replica_ref);
@@ -229,7 +230,7 @@ void LogChecker::on(const LogTruncationFlushed&, ReplicaRef replica_ref) {
     replica_ref.replica.before_cut.reset();
 }
 
-void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogRestarted& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     replica.exists = true;
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
@@ -237,34 +238,34 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
     replica.gaps.clear();
     replica.cleaned_end = Offset(0);
     replica.runs.clear();
-    replica.log_start = replica.end = Offset(fact.at);
+    replica.log_start = replica.end = Offset(event.at);
     // Move the high watermark and the recovery point now, because later events about them refer to
     // the new, empty log.
-    replica.high_watermark = Offset(fact.at);
-    replica.recovery_point = std::min(replica.recovery_point, Offset(fact.at));
-    replica.segments = {Offset(fact.at)};
+    replica.high_watermark = Offset(event.at);
+    replica.recovery_point = std::min(replica.recovery_point, Offset(event.at));
+    replica.segments = {Offset(event.at)};
 }
 
-void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const SegmentRolled& event, ReplicaRef replica_ref) {
     auto& segments = replica_ref.replica.segments;
-    if (const Offset end = replica_ref.replica.end; Offset(fact.base) < end) {
+    if (const Offset end = replica_ref.replica.end; Offset(event.base) < end) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("a segment that begins at the log end, {}", end.value()),
-                fmt::format("one that begins at {}", fact.base));
+                fmt::format("one that begins at {}", event.base));
     }
     // Add the new segment only if the earlier segments are known. After a restart, the checker does
     // not know them, and the list stays empty.
-    if (!segments.empty()) segments.emplace_back(fact.base);
+    if (!segments.empty()) segments.emplace_back(event.base);
 }
 
-void LogChecker::on(const SegmentDeleted& fact, ReplicaRef replica_ref) {
-    std::erase(replica_ref.replica.segments, Offset(fact.base));
+void LogChecker::on(const SegmentDeleted& event, ReplicaRef replica_ref) {
+    std::erase(replica_ref.replica.segments, Offset(event.base));
 }
 
-void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogCleaned& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     auto& segments = replica.segments;
-    const Offset base(fact.base), end(fact.end);
+    const Offset base(event.base), end(event.end);
     const auto is_base = [&](Offset offset) {
         return segments.empty() || std::ranges::binary_search(segments, offset);
     };
@@ -273,12 +274,12 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
         violate(Invariant::kOnlyCommittedCompacted, replica_ref,
                 fmt::format("whole segments below {}, but for the last",
                             replica.high_watermark.value()),
-                fmt::format("[{}, {}) compacted", fact.base, fact.end));
+                fmt::format("[{}, {}) compacted", event.base, event.end));
     }
     if (may_compact_ && !may_compact_(replica_ref.partition.label)) {
         violate(Invariant::kOnlyCommittedCompacted, replica_ref,
                 "no compaction: cleanup.policy does not ask for it",
-                fmt::format("[{}, {}) compacted", fact.base, fact.end));
+                fmt::format("[{}, {}) compacted", event.base, event.end));
     }
     std::erase_if(segments, [&](Offset each) { return each > base && each < end; });
     replica.cleaned_end = std::max(replica.cleaned_end, end);
@@ -287,33 +288,33 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
 
 // --- Offsets of a log ----------------------------------------------------------------------
 
-void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogStartMoved& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    if (replica.exists && (Offset(fact.from) != replica.log_start || fact.to <= fact.from)) {
+    if (replica.exists && (Offset(event.from) != replica.log_start || event.to <= event.from)) {
         violate(Invariant::kRetentionDeletesOnlyDue, replica_ref,
                 fmt::format("a log start beyond {}", replica.log_start.value()),
-                fmt::format("from {} to {}", fact.from, fact.to));
+                fmt::format("from {} to {}", event.from, event.to));
     }
-    replica.move_log_start(Offset(fact.to));
+    replica.move_log_start(Offset(event.to));
     // Remember the deleted offsets, because a replica may no longer know their leader epochs. This
     // is not needed for the metadata log, where a node deletes only records that its own snapshot
     // covers.
     if (replica_ref.partition.label != kMetadataLabel)
-        replica_ref.partition.removed.add(fact.from, fact.to);
+        replica_ref.partition.removed.add(event.from, event.to);
     check_bounds(replica_ref);
 }
 
-void LogChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
-    if (fact.reason == HighWatermarkReason::kFollower && fact.to < fact.from) {
-        replica_ref.replica.lowered_from = Offset(fact.from);
+void LogChecker::on(const HighWatermarkMoved& event, ReplicaRef replica_ref) {
+    if (event.reason == HighWatermarkReason::kFollower && event.to < event.from) {
+        replica_ref.replica.lowered_from = Offset(event.from);
     }
-    replica_ref.replica.high_watermark = Offset(fact.to);
+    replica_ref.replica.high_watermark = Offset(event.to);
     // During a truncation, the bounds are checked at the LogTruncated event that follows.
-    if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(replica_ref);
+    if (event.reason != HighWatermarkReason::kTruncation) check_bounds(replica_ref);
 }
 
-void LogChecker::on(const RecoveryPointMoved& fact, ReplicaRef replica_ref) {
-    replica_ref.replica.recovery_point = Offset(fact.to);
+void LogChecker::on(const RecoveryPointMoved& event, ReplicaRef replica_ref) {
+    replica_ref.replica.recovery_point = Offset(event.to);
     check_bounds(replica_ref);
 }
 
@@ -332,9 +333,9 @@ void LogChecker::check_bounds(const ReplicaRef& replica_ref) {
 
 // --- Recovery ------------------------------------------------------------------------------
 
-void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogCreated& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const Offset start(fact.log_start);
+    const Offset start(event.log_start);
     const bool had_records = replica.exists && replica.end > replica.log_start;
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker.value());
     // A metadata log may lose the records below its new log start offset, because a snapshot covers
@@ -356,12 +357,12 @@ void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
     replica.segments = {start};
 }
 
-void LogChecker::on(const LogLoaded& fact, ReplicaRef replica_ref) {
+void LogChecker::on(const LogLoaded& event, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const Offset end(fact.log_end);
-    if (replica.exists) check_recovered(fact, replica_ref);
+    const Offset end(event.log_end);
+    if (replica.exists) check_recovered(event, replica_ref);
     if (end > replica.end && replica.before_cut) {
-        replica.runs.append_from(replica.before_cut->runs, replica.end.value(), fact.log_end);
+        replica.runs.append_from(replica.before_cut->runs, replica.end.value(), event.log_end);
         replica.gaps = replica.before_cut->gaps;
     }
     if (replica.exists && end < replica.end) {
@@ -370,15 +371,15 @@ void LogChecker::on(const LogLoaded& fact, ReplicaRef replica_ref) {
     }
     replica.exists = true;
     replica.loaded_at = violations_.event();
-    replica.runs.cut_end(fact.log_end);
+    replica.runs.cut_end(event.log_end);
     std::erase_if(replica.gaps, [&](const Gap& gap) { return gap.end > end; });
     replica.before_cut.reset();
     replica.is_restarting = false;
     replica.end = end;
-    replica.move_log_start(Offset(fact.log_start));
-    replica.high_watermark = Offset(fact.high_watermark);
+    replica.move_log_start(Offset(event.log_start));
+    replica.high_watermark = Offset(event.high_watermark);
     replica.lowered_from = Offset(0);
-    replica.recovery_point = std::min(Offset(fact.recovery_point), end);
+    replica.recovery_point = std::min(Offset(event.recovery_point), end);
     replica.segments.clear();
     check_bounds(replica_ref);
 }
@@ -396,7 +397,7 @@ bool may_be_earlier_start(const PartitionEvents& events, BrokerId broker, Offset
 
 }  // namespace
 
-void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replica_ref) {
+void LogChecker::check_recovered(const LogLoaded& event, const ReplicaRef& replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
     const Offset end_max =
         replica.before_cut ? std::max(replica.end, replica.before_cut->end) : replica.end;
@@ -404,10 +405,10 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     // offset, so a damaged offset can have any value.
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker.value()).has_value();
-    if (!is_damaged && Offset(fact.log_end) > std::max(end_max, Offset(fact.log_start))) {
+    if (!is_damaged && Offset(event.log_end) > std::max(end_max, Offset(event.log_start))) {
         violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
                 fmt::format("a log end of at most {}", end_max.value()),
-                fmt::format("records up to {} that it never had", fact.log_end));
+                fmt::format("records up to {} that it never had", event.log_end));
     }
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker.value());
     Offset left = lost_from ? std::min(Offset(*lost_from), replica.end) : replica.end;
@@ -421,22 +422,22 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     // damage.
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const Offset end_min = may_be_empty ? Offset(0) : replica.end_of_records_below(left);
-    if (Offset(fact.log_end) < end_min) {
+    if (Offset(event.log_end) < end_min) {
         violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
                 fmt::format("the records up to {}, which no fault has hit", end_min.value()),
-                fmt::format("a log end of {}", fact.log_end));
+                fmt::format("a log end of {}", event.log_end));
     }
     // Recovery must also keep the first records. In the metadata log, a snapshot may replace them.
-    const Offset start(fact.log_start);
+    const Offset start(event.log_start);
     const PartitionShadow& partition = replica_ref.partition;
     if (may_be_empty || is_damaged || partition.label == kMetadataLabel ||
         replica.end_of_records_below(std::min(left, start)) <= replica.log_start ||
-        damage_.undone_from(partition, fact.broker) ||
+        damage_.undone_from(partition, event.broker) ||
         may_be_earlier_start(shadows_.events_of(partition.label), replica_ref.broker, start))
         return;
     violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
             fmt::format("the records from {}, which no fault has hit", replica.log_start.value()),
-            fmt::format("a log start of {}", fact.log_start));
+            fmt::format("a log start of {}", event.log_start));
 }
 
 /// Notes that a replica has lost its records from offset `from` onward. If the replica leads again
@@ -454,11 +455,11 @@ void LogChecker::fork(const ReplicaRef& replica_ref, Offset from) {
     }
 }
 
-void LogChecker::on(const LogClosed& fact, ReplicaRef replica_ref) {
-    if (Offset(fact.log_end) != replica_ref.replica.end) {
+void LogChecker::on(const LogClosed& event, ReplicaRef replica_ref) {
+    if (Offset(event.log_end) != replica_ref.replica.end) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
                 fmt::format("log end {}", replica_ref.replica.end.value()),
-                fmt::format("closed with log end {}", fact.log_end));
+                fmt::format("closed with log end {}", event.log_end));
     }
     replica_ref.replica.recovery_point = replica_ref.replica.end;
 }

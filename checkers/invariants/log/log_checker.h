@@ -10,7 +10,7 @@
 #include "checkers/invariants/log/log_damage.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -49,29 +49,29 @@ private:
     static model::Offset end_of_whole_batches(const ReplicaRef& replica_ref, model::Offset cut_at);
     static void cut_gaps(const ReplicaRef& replica_ref, model::Offset cut_at);
 
-    void on(const model::LogCreated& fact, ReplicaRef replica_ref);
-    void on(const model::LogLoaded& fact, ReplicaRef replica_ref);
-    void on(const model::BatchAppended& fact, ReplicaRef replica_ref);
-    void on(const model::DuplicateRecognized& fact, ReplicaRef replica_ref);
-    void on(const model::LeaderEpochAssigned& fact, ReplicaRef replica_ref);
-    void on(const model::LogTruncated& fact, ReplicaRef replica_ref);
-    void on(const model::LogTruncationFlushed& fact, ReplicaRef replica_ref);
-    void on(const model::LogRestarted& fact, ReplicaRef replica_ref);
-    void on(const model::SegmentRolled& fact, ReplicaRef replica_ref);
-    void on(const model::SegmentDeleted& fact, ReplicaRef replica_ref);
-    void on(const model::LogCleaned& fact, ReplicaRef replica_ref);
-    void on(const model::LogStartMoved& fact, ReplicaRef replica_ref);
-    void on(const model::HighWatermarkMoved& fact, ReplicaRef replica_ref);
-    void on(const model::RecoveryPointMoved& fact, ReplicaRef replica_ref);
-    void on(const model::LogClosed& fact, ReplicaRef replica_ref);
-    void on(const model::LogSetAside& fact, ReplicaRef replica_ref);
-    void on(const model::TruncationDecided& fact, ReplicaRef replica_ref);
+    void on(const model::LogCreated& event, ReplicaRef replica_ref);
+    void on(const model::LogLoaded& event, ReplicaRef replica_ref);
+    void on(const model::BatchAppended& event, ReplicaRef replica_ref);
+    void on(const model::DuplicateRecognized& event, ReplicaRef replica_ref);
+    void on(const model::LeaderEpochAssigned& event, ReplicaRef replica_ref);
+    void on(const model::LogTruncated& event, ReplicaRef replica_ref);
+    void on(const model::LogTruncationFlushed& event, ReplicaRef replica_ref);
+    void on(const model::LogRestarted& event, ReplicaRef replica_ref);
+    void on(const model::SegmentRolled& event, ReplicaRef replica_ref);
+    void on(const model::SegmentDeleted& event, ReplicaRef replica_ref);
+    void on(const model::LogCleaned& event, ReplicaRef replica_ref);
+    void on(const model::LogStartMoved& event, ReplicaRef replica_ref);
+    void on(const model::HighWatermarkMoved& event, ReplicaRef replica_ref);
+    void on(const model::RecoveryPointMoved& event, ReplicaRef replica_ref);
+    void on(const model::LogClosed& event, ReplicaRef replica_ref);
+    void on(const model::LogSetAside& event, ReplicaRef replica_ref);
+    void on(const model::TruncationDecided& event, ReplicaRef replica_ref);
 
-    void check_recovered(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
+    void check_recovered(const model::LogLoaded& event, const ReplicaRef& replica_ref);
     void check_bounds(const ReplicaRef& replica_ref);
-    void write(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
-    void copy(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
-    static void skip(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
+    void write(const model::BatchAppended& event, const ReplicaRef& replica_ref);
+    void copy(const model::BatchAppended& event, const ReplicaRef& replica_ref);
+    static void skip(const model::BatchAppended& event, const ReplicaRef& replica_ref);
     void fork(const ReplicaRef& replica_ref, model::Offset from);
     void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});

@@ -60,7 +60,7 @@ void LogDamage::begin(sim::EventId event) {
 void LogDamage::on_event(const Events& event) {
     if (event.as<sim::HostLostPower>() || event.as<sim::HostWiped>()) {
         on_disaster(event);
-    } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
+    } else if (const auto* fault = event.as<sim::DiskFaultFired>()) {
         on_fault(*fault);
     } else if (const auto* corrupted = event.as<sim::BytesCorrupted>()) {
         on_damage(corrupted->host, path_of(event), corrupted->offset);
@@ -92,33 +92,35 @@ void LogDamage::forget_what_was_read() {
 }
 
 void LogDamage::on_log(const sim::Event& event) {
-    const auto read = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
-        const ReplicaKey key(partition.number, fact.broker);
-        logs_[key].directory = fact.path;
+    const auto read = [&](const auto& payload, const PartitionShadow& partition, std::int64_t end) {
+        const ReplicaKey key(partition.number, payload.broker);
+        logs_[key].directory = payload.path;
         logs_[key].loaded_end = end;
         just_read_ = {key, end};
     };
-    const auto cut = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
-        auto& damaged = logs_[ReplicaKey(partition.number, fact.broker)].damaged_from;
+    const auto cut = [&](const auto& payload, const PartitionShadow& partition, std::int64_t end) {
+        auto& damaged = logs_[ReplicaKey(partition.number, payload.broker)].damaged_from;
         if (damaged && *damaged >= end) damaged.reset();
     };
     with_partition<model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted>(
-        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+        shadows_, event, [&]<class F>(const F& payload, const PartitionShadow& partition) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
-                Log& log = logs_[ReplicaKey(partition.number, fact.broker)];
-                if (has_other_log(partition, fact.broker, fact.path)) log.lost_from = 0;
-                const std::pair replica_ref(processes_.node(model::BrokerId(fact.broker)).host,
-                                            std::string(fact.path));
+                Log& log = logs_[ReplicaKey(partition.number, payload.broker)];
+                if (has_other_log(partition, payload.broker, payload.path)) log.lost_from = 0;
+                const std::pair replica_ref(processes_.node(model::BrokerId(payload.broker)).host,
+                                            std::string(payload.path));
                 if (without_topic_id_.erase(replica_ref) > 0) log.lost_pages_from = 0;
-                read(fact, partition, 0);
+                read(payload, partition, 0);
             }
-            if constexpr (std::is_same_v<F, model::LogLoaded>) read(fact, partition, fact.log_end);
-            if constexpr (std::is_same_v<F, model::LogTruncated>) cut(fact, partition, fact.to);
-            if constexpr (std::is_same_v<F, model::LogRestarted>) cut(fact, partition, 0);
+            if constexpr (std::is_same_v<F, model::LogLoaded>)
+                read(payload, partition, payload.log_end);
+            if constexpr (std::is_same_v<F, model::LogTruncated>)
+                cut(payload, partition, payload.to);
+            if constexpr (std::is_same_v<F, model::LogRestarted>) cut(payload, partition, 0);
         });
     with_partition<model::LogTruncationFlushed>(
-        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
-            Log& log = logs_[ReplicaKey(partition.number, fact.broker)];
+        shadows_, event, [&](const auto& payload, const PartitionShadow& partition) {
+            Log& log = logs_[ReplicaKey(partition.number, payload.broker)];
             log.has_unsynced_truncation = !log.unsynced.empty();
         });
 }
@@ -170,13 +172,13 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
 }
 
 void LogDamage::hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable) {
-    replica_ref.log.struck_at = now_;
+    replica_ref.log.fired_at = now_;
     hits_.push_back({&replica_ref.partition, replica_ref.broker.value(), from, was_durable});
 }
 
 /// Handles a sync that had no effect. Other faults of disk operations lose no records. Bit rot and
 /// misdirected writes are reported by separate events.
-void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
+void LogDamage::on_fault(const sim::DiskFaultFired& fault) {
     const bool lies = fault.effect == "lies";
     if (!lies && fault.effect != "loses_pages") return;
     const std::string& path = fault.path;
@@ -220,10 +222,10 @@ void LogDamage::on_damage(sim::HostId host, std::string_view path, std::int64_t 
 
 /// Handles pages that a power failure tore or lost. Recovery does not scan the segments below the
 /// recovery point, so torn batches stay in those segments.
-void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view path) {
+void LogDamage::on_lost_pages(const sim::FileLostPower& event, std::string_view path) {
     const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
-    if (!segment || fact.size == 0 || fact.pages_torn + fact.pages_lost == 0) return;
-    for_logs_with(fact.host, path, [&](const ReplicaRef& replica_ref) {
+    if (!segment || event.size == 0 || event.pages_torn + event.pages_lost == 0) return;
+    for_logs_with(event.host, path, [&](const ReplicaRef& replica_ref) {
         // The base offsets of the log's segments. The list is empty after a restart, because the
         // segments are then unknown.
         const std::vector<model::Offset>& bases = replica_ref.shadow.segments;
@@ -325,9 +327,9 @@ std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t 
     return log && log->loaded_at >= processes_.node(id).wiped_at ? log->end.value() : 0;
 }
 
-std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {
+std::uint64_t LogDamage::fired_at(const PartitionShadow& partition, std::int32_t broker) const {
     const Log* log = find(partition, broker);
-    return log ? log->struck_at : 0;
+    return log ? log->fired_at : 0;
 }
 
 }  // namespace assize::checkers

@@ -13,7 +13,7 @@
 #include "checkers/invariants/log/index_checker.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -32,7 +32,7 @@ class LogDamage {
 public:
     using Events = EventOfAll<
         DiskDamageEvents,
-        EventOf<sim::DiskFaultStruck, sim::FileLostPower, sim::FileSynced, sim::DirectorySynced,
+        EventOf<sim::DiskFaultFired, sim::FileLostPower, sim::FileSynced, sim::DirectorySynced,
                 model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted,
                 model::LogTruncationFlushed, model::LogDirectoryFailed>>;
 
@@ -80,7 +80,7 @@ public:
     std::string_view directory_of(const PartitionShadow& partition, std::int32_t broker) const;
     /// Returns the last event that may have removed records from a log, or 0 if there is no such
     /// event.
-    std::uint64_t struck_at(const PartitionShadow& partition, std::int32_t broker) const;
+    std::uint64_t fired_at(const PartitionShadow& partition, std::int32_t broker) const;
 
 private:
     struct Log {
@@ -98,7 +98,7 @@ private:
         /// The first offset at which a power failure may have reverted changes that were reported
         /// as synced. The value is cleared when the log is loaded.
         std::optional<std::int64_t> undone_from = std::nullopt;
-        std::uint64_t struck_at = 0;
+        std::uint64_t fired_at = 0;
         bool has_unsynced_truncation = false;
         /// True if a faulty sync discarded a segment's pages before a truncation was durable. A
         /// power failure may then undo the truncation.
@@ -114,9 +114,9 @@ private:
     void forget_what_was_read();
     void on_disaster(const sim::Event& event);
     void lose_power(const ReplicaRef& replica_ref);
-    void on_fault(const sim::DiskFaultStruck& fault);
+    void on_fault(const sim::DiskFaultFired& fault);
     void on_damage(sim::HostId host, std::string_view path, std::int64_t position);
-    void on_lost_pages(const sim::FileLostPower& fact, std::string_view path);
+    void on_lost_pages(const sim::FileLostPower& event, std::string_view path);
     void on_sync(sim::HostId host, std::string_view path);
     void on_log(const sim::Event& event);
     void hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable);

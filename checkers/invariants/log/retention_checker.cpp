@@ -53,8 +53,8 @@ void RetentionChecker::on_event(const Events& event) {
         return;
     }
     with_partition<SegmentDeleted, LogStartMoved>(
-        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaLocation(partition, BrokerId(fact.broker)), event.at);
+        shadows_, event, [&](const auto& payload, PartitionShadow& partition) {
+            on(payload, ReplicaLocation(partition, BrokerId(payload.broker)), event.at);
         });
 }
 
@@ -72,20 +72,21 @@ void RetentionChecker::violate(const ReplicaLocation& replica_ref, std::string e
 
 // --- Segments ------------------------------------------------------------------------------
 
-void RetentionChecker::on(const SegmentDeleted& fact, const ReplicaLocation& replica_ref,
+void RetentionChecker::on(const SegmentDeleted& event, const ReplicaLocation& replica_ref,
                           sim::Instant at) {
-    check_place(fact, replica_ref);
-    segments_.insert_or_assign(replica_ref.key, judge(fact, replica_ref, at));
+    check_place(event, replica_ref);
+    segments_.insert_or_assign(replica_ref.key, judge(event, replica_ref, at));
 }
 
-void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLocation& replica_ref) {
+void RetentionChecker::check_place(const SegmentDeleted& event,
+                                   const ReplicaLocation& replica_ref) {
     if (!replica_ref.replica) return;
     const ReplicaShadow& replica = *replica_ref.replica;
     const auto report = [&](std::string_view expected, Offset limit) {
         violate(replica_ref, fmt::format("{} {}", expected, limit.value()),
-                fmt::format("segment [{}, {})", fact.base, fact.end));
+                fmt::format("segment [{}, {})", event.base, event.end));
     };
-    const Offset base(fact.base), end(fact.end);
+    const Offset base(event.base), end(event.end);
     if (end > replica.high_watermark)
         report("no deletion above the high watermark", replica.high_watermark);
     // The base offsets of the log's segments. The list is empty if the checker does not know them.
@@ -93,18 +94,18 @@ void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLoca
     const bool is_first = segments.empty() || (segments.front() == base &&
                                                (segments.size() == 1 || segments[1] == end));
     if (!is_first) report("the first segment, from", segments.front());
-    if (fact.reason == RetentionReason::kLogStart && end > replica.log_start)
+    if (event.reason == RetentionReason::kLogStart && end > replica.log_start)
         report("only segments below the log start", replica.log_start);
 }
 
-Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaLocation& replica_ref,
+Deletion RetentionChecker::judge(const SegmentDeleted& event, const ReplicaLocation& replica_ref,
                                  sim::Instant at) {
-    const bool by_size = fact.reason == RetentionReason::kSize;
+    const bool by_size = event.reason == RetentionReason::kSize;
     Deletion deletion{.broker = replica_ref.broker.value(),
-                      .begin = fact.base,
-                      .end = fact.end,
+                      .begin = event.base,
+                      .end = event.end,
                       .limit = by_size ? Deletion::Limit::kSize : Deletion::Limit::kTime};
-    if (fact.reason == RetentionReason::kLogStart || !rule_) return deletion;
+    if (event.reason == RetentionReason::kLogStart || !rule_) return deletion;
     const auto terms = rule_(replica_ref.partition.label, replica_ref.broker.value(), at);
     if (!terms) return deletion;
     if (by_size) {
@@ -161,18 +162,18 @@ void RetentionChecker::check_size(Deletion& deletion, const ReplicaLocation& rep
 
 // --- Log start offsets ---------------------------------------------------------------------
 
-void RetentionChecker::on(const LogStartMoved& fact, const ReplicaLocation& replica_ref,
+void RetentionChecker::on(const LogStartMoved& event, const ReplicaLocation& replica_ref,
                           sim::Instant) {
-    const bool by_request = fact.reason == LogStartReason::kDeleteRecords;
-    if (!by_request && fact.reason != LogStartReason::kRetention) return;
+    const bool by_request = event.reason == LogStartReason::kDeleteRecords;
+    if (!by_request && event.reason != LogStartReason::kRetention) return;
     Deletion deletion{.broker = replica_ref.broker.value(),
-                      .begin = fact.from,
-                      .end = fact.to,
+                      .begin = event.from,
+                      .end = event.to,
                       .limit = Deletion::Limit::kRequest,
                       .event = violations_.event()};
     if (!by_request) {
         const auto segment = segments_.find(replica_ref.key);
-        if (segment != segments_.end() && fact.to <= segment->second.end) {
+        if (segment != segments_.end() && event.to <= segment->second.end) {
             deletion.limit = segment->second.limit;
             deletion.is_due = segment->second.is_due;
             deletion.early_because = segment->second.early_because;
@@ -180,7 +181,7 @@ void RetentionChecker::on(const LogStartMoved& fact, const ReplicaLocation& repl
             deletion.limit = Deletion::Limit::kTime;
             deletion.is_due = false;
             violate(replica_ref, "a log start at the end of the segment that retention deleted",
-                    fmt::format("a log start at {}", fact.to));
+                    fmt::format("a log start at {}", event.to));
         }
     }
     deletions_[replica_ref.partition.label].push_back(std::move(deletion));

@@ -13,7 +13,7 @@
 #include "checkers/invariants/log/index_checker.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -84,10 +84,11 @@ public:
     const std::vector<Deletion>& of(std::string_view partition) const;
 
 private:
-    void on(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref, sim::Instant at);
-    void on(const model::LogStartMoved& fact, const ReplicaLocation& replica_ref, sim::Instant at);
-    void check_place(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref);
-    Deletion judge(const model::SegmentDeleted& fact, const ReplicaLocation& replica_ref,
+    void on(const model::SegmentDeleted& event, const ReplicaLocation& replica_ref,
+            sim::Instant at);
+    void on(const model::LogStartMoved& event, const ReplicaLocation& replica_ref, sim::Instant at);
+    void check_place(const model::SegmentDeleted& event, const ReplicaLocation& replica_ref);
+    Deletion judge(const model::SegmentDeleted& event, const ReplicaLocation& replica_ref,
                    sim::Instant at);
     void check_age(Deletion& deletion, const ReplicaLocation& replica_ref,
                    const RetentionTerms& terms, sim::Instant at);

@@ -81,38 +81,38 @@ std::int64_t RetentionSettings::clock_ahead_ms(std::int32_t broker, sim::Instant
 
 // --- Settings ------------------------------------------------------------------------------
 
-void RetentionSettings::on(const model::ConfigChanged& fact) {
+void RetentionSettings::on(const model::ConfigChanged& event) {
     const bool matters =
-        fact.key.find("retention.") != std::string::npos || fact.key.ends_with("cleanup.policy");
+        event.key.find("retention.") != std::string::npos || event.key.ends_with("cleanup.policy");
     if (!matters) return;
-    changes_.push_back({.offset = fact.offset,
-                        .epoch = fact.epoch,
-                        .topic = fact.resource_type == "topic" ? fact.resource : "",
-                        .key = fact.key,
-                        .value = fact.value});
+    changes_.push_back({.offset = event.offset,
+                        .epoch = event.epoch,
+                        .topic = event.resource_type == "topic" ? event.resource : "",
+                        .key = event.key,
+                        .value = event.value});
     sim::stable_sort(changes_, {}, &Change::offset);
 }
 
-void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) {
+void RetentionSettings::on(const model::MetadataApplied& event, sim::Instant at) {
     // Drop each change of a setting whose offset now holds a record of another epoch. The
     // controller was replaced before it could commit that change, so the change never takes effect.
-    for (std::size_t i = 0; i < fact.epochs.size() && i < fact.epoch_begins.size(); ++i) {
+    for (std::size_t i = 0; i < event.epochs.size() && i < event.epoch_begins.size(); ++i) {
         const std::int64_t end =
-            i + 1 < fact.epoch_begins.size() ? fact.epoch_begins[i + 1] : fact.end;
+            i + 1 < event.epoch_begins.size() ? event.epoch_begins[i + 1] : event.end;
         std::erase_if(changes_, [&](const Change& change) {
-            return change.offset >= fact.epoch_begins[i] && change.offset < end &&
-                   change.epoch != fact.epochs[i];
+            return change.offset >= event.epoch_begins[i] && change.offset < end &&
+                   change.epoch != event.epochs[i];
         });
     }
-    Applied& applied = applied_[fact.node];
+    Applied& applied = applied_[event.node];
     const bool changes_any = std::ranges::any_of(changes_, [&](const Change& change) {
-        return change.offset >= applied.end && change.offset < fact.end;
+        return change.offset >= applied.end && change.offset < event.end;
     });
     if (changes_any) {
         applied.end_before = applied.end;
         applied.changed_at = at;
     }
-    applied.end = fact.end;
+    applied.end = event.end;
 }
 
 /// Returns true if enough time has passed since the broker applied this znode change. After that

@@ -11,8 +11,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/log/retention_checker.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -71,8 +71,8 @@ private:
         sim::Duration ahead_at(sim::Instant at) const;
     };
 
-    void on(const model::ConfigChanged& fact);
-    void on(const model::MetadataApplied& fact, sim::Instant at);
+    void on(const model::ConfigChanged& event);
+    void on(const model::MetadataApplied& event, sim::Instant at);
     bool has_settled(const Change& change, std::int32_t broker, sim::Instant at) const;
     void note_host(sim::HostId host, const sim::Event& event);
     void apply(const Change& change, std::string_view topic, Limits& limits) const;

@@ -17,17 +17,17 @@ namespace {
 /// Sequence numbers wrap around to 0 at this value.
 constexpr std::int64_t kSequencesInAll = std::int64_t{1} << 31;
 
-ProducerStep step_of(const BatchAppended& fact) {
+ProducerStep step_of(const BatchAppended& event) {
     using Kind = ProducerStep::Kind;
-    ProducerStep step{.base = fact.base,
-                      .count = static_cast<std::int32_t>(fact.end - fact.base),
+    ProducerStep step{.base = event.base,
+                      .count = static_cast<std::int32_t>(event.end - event.base),
                       .last_sequence = -1,
-                      .epoch = static_cast<std::int16_t>(fact.producer_epoch.value_or(0)),
-                      .kind = fact.control         ? Kind::kControl
-                              : fact.transactional ? Kind::kTransactional
-                                                   : Kind::kData};
-    if (fact.base_sequence && !fact.control) {
-        const std::int64_t last = *fact.base_sequence + (fact.end - fact.base) - 1;
+                      .epoch = static_cast<std::int16_t>(event.producer_epoch.value_or(0)),
+                      .kind = event.control         ? Kind::kControl
+                              : event.transactional ? Kind::kTransactional
+                                                    : Kind::kData};
+    if (event.base_sequence && !event.control) {
+        const std::int64_t last = *event.base_sequence + (event.end - event.base) - 1;
         step.last_sequence = static_cast<std::int32_t>(last % kSequencesInAll);
     }
     return step;
@@ -46,8 +46,8 @@ void ProducerChecker::on_event(const Events& event) {
     with_partition<BatchAppended, TxnMarkerAppended, ProducerStateChanged, ProducerStatesRebuilt,
                    ProducersExpired, LogCreated, LogLoaded, LogTruncated, LogTruncationFlushed,
                    LogRestarted, LogStartMoved, LogCleaned, LogClosed, LogSetAside>(
-        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaRef(partition, BrokerId(fact.broker)));
+        shadows_, event, [&](const auto& payload, PartitionShadow& partition) {
+            on(payload, ReplicaRef(partition, BrokerId(payload.broker)));
         });
 }
 
@@ -66,56 +66,57 @@ ProducerChecker::Log* ProducerChecker::find(const ReplicaRef& replica_ref) {
 
 // --- Batch by batch ------------------------------------------------------------------------
 
-void ProducerChecker::on(const BatchAppended& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const BatchAppended& event, const ReplicaRef& replica_ref) {
     settle(replica_ref);
     if (open_.erase(replica_ref.key) > 0) logs_[replica_ref.key].before_cut.reset();
-    if (!fact.producer_id) return;
+    if (!event.producer_id) return;
     const auto [found, is_new] = logs_.try_emplace(replica_ref.key);
     Log& log = found->second;
     if (is_new) log.complete = replica_ref.replica && replica_ref.replica->exists;
-    Producer& producer = log.known.producers[*fact.producer_id];
-    producer.history.add(step_of(fact));
+    Producer& producer = log.known.producers[*event.producer_id];
+    producer.history.add(step_of(event));
     producer.appended_at = violations_.event();
     producer.before_append =
-        fact.origin == AppendedBy::kReplication ? std::nullopt : producer.memory;
+        event.origin == AppendedBy::kReplication ? std::nullopt : producer.memory;
     remember(producer.memory, producer.history.last());
 }
 
-void ProducerChecker::on(const TxnMarkerAppended& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const TxnMarkerAppended& event, const ReplicaRef& replica_ref) {
     Log* const log = find(replica_ref);
     if (!log) return;
-    Producer& producer = log->known.producers[fact.producer_id];
-    if (!producer.history.mark(fact.base, fact.coordinator_epoch)) return;
+    Producer& producer = log->known.producers[event.producer_id];
+    if (!producer.history.mark(event.base, event.coordinator_epoch)) return;
     const auto& before = producer.before_append;
-    if (before && (fact.producer_epoch < before->epoch ||
-                   fact.coordinator_epoch < before->coordinator_epoch.value_or(-1))) {
-        violations_.add(Invariant::kStaleMarkerRejected,
-                        about_replica(replica_ref.partition.label, replica_ref.broker),
-                        fmt::format("no older marker than {}", to_string(before)),
-                        fmt::format("one of producer {} with epoch {} and coordinator epoch {}",
-                                    fact.producer_id, fact.producer_epoch, fact.coordinator_epoch));
+    if (before && (event.producer_epoch < before->epoch ||
+                   event.coordinator_epoch < before->coordinator_epoch.value_or(-1))) {
+        violations_.add(
+            Invariant::kStaleMarkerRejected,
+            about_replica(replica_ref.partition.label, replica_ref.broker),
+            fmt::format("no older marker than {}", to_string(before)),
+            fmt::format("one of producer {} with epoch {} and coordinator epoch {}",
+                        event.producer_id, event.producer_epoch, event.coordinator_epoch));
     }
     remember(producer.memory, producer.history.last());
 }
 
-void ProducerChecker::on(const ProducerStateChanged& fact, const ReplicaRef& replica_ref) {
-    Producer& producer = logs_[replica_ref.key].known.producers[fact.producer_id];
-    const ProducerMemory told{.epoch = fact.producer_epoch,
-                              .last_sequence = fact.last_sequence,
-                              .coordinator_epoch = fact.coordinator_epoch,
-                              .txn_first_offset = fact.txn_first_offset};
+void ProducerChecker::on(const ProducerStateChanged& event, const ReplicaRef& replica_ref) {
+    Producer& producer = logs_[replica_ref.key].known.producers[event.producer_id];
+    const ProducerMemory reported{.epoch = event.producer_epoch,
+                                  .last_sequence = event.last_sequence,
+                                  .coordinator_epoch = event.coordinator_epoch,
+                                  .txn_first_offset = event.txn_first_offset};
     const bool is_first_known = !logs_[replica_ref.key].complete && producer.history.size() == 1;
-    if (!is_first_known && producer.memory != told) {
-        violate(replica_ref, fact.producer_id, producer.memory, told, producer.appended_at);
+    if (!is_first_known && producer.memory != reported) {
+        violate(replica_ref, event.producer_id, producer.memory, reported, producer.appended_at);
     }
-    producer.memory = told;
+    producer.memory = reported;
 }
 
-void ProducerChecker::on(const ProducersExpired& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const ProducersExpired& event, const ReplicaRef& replica_ref) {
     settle(replica_ref);
     Log* const log = find(replica_ref);
     if (!log) return;
-    for (const std::int64_t id : fact.producer_ids) {
+    for (const std::int64_t id : event.producer_ids) {
         Producer& producer = log->known.producers[id];
         if (producer.memory && producer.memory->txn_first_offset) {
             violate(replica_ref, id, producer.memory, std::nullopt, producer.appended_at);
@@ -125,21 +126,21 @@ void ProducerChecker::on(const ProducersExpired& fact, const ReplicaRef& replica
     }
 }
 
-void ProducerChecker::on(const LogStartMoved& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const LogStartMoved& event, const ReplicaRef& replica_ref) {
     if (Log* const log = find(replica_ref)) {
-        log->known.log_start_max = std::max(log->known.log_start_max, fact.to);
+        log->known.log_start_max = std::max(log->known.log_start_max, event.to);
     }
 }
 
-void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const LogCleaned& event, const ReplicaRef& replica_ref) {
     Log* const log = find(replica_ref);
     if (!log) return;
-    log->known.cleaned_end = std::max(log->known.cleaned_end, fact.end);
+    log->known.cleaned_end = std::max(log->known.cleaned_end, event.end);
     for (auto& [id, producer] : log->known.producers) {
         // If the producer has expired, compaction keeps none of its batches, so any of its batches
         // in the compacted range may be missing.
         if (!producer.memory)
-            producer.compacted_below = std::max(producer.compacted_below, fact.end);
+            producer.compacted_below = std::max(producer.compacted_below, event.end);
         if (producer.history.size() > 0) producer.cleaned_to = producer.history.last().end();
     }
 }
@@ -181,27 +182,28 @@ void ProducerChecker::settle(const ReplicaRef& replica_ref) {
     if (log && log->is_rebuilt) check_rebuilt(*log, {}, replica_ref);
 }
 
-void ProducerChecker::on(const ProducerStatesRebuilt& fact, const ReplicaRef& replica_ref) {
-    Memories told;
-    for (std::size_t i = 0; i < fact.producer_ids.size(); ++i) {
+void ProducerChecker::on(const ProducerStatesRebuilt& event, const ReplicaRef& replica_ref) {
+    Memories reported;
+    for (std::size_t i = 0; i < event.producer_ids.size(); ++i) {
         const auto at = [i](const std::vector<std::int64_t>& numbers) {
             return i < numbers.size() ? numbers[i] : -1;
         };
-        told.emplace(
-            fact.producer_ids[i],
-            ProducerMemory{.epoch = at(fact.producer_epochs),
-                           .last_sequence = unless_negative(at(fact.last_sequences)),
-                           .coordinator_epoch = unless_negative(at(fact.coordinator_epochs)),
-                           .txn_first_offset = unless_negative(at(fact.txn_first_offsets))});
+        reported.emplace(
+            event.producer_ids[i],
+            ProducerMemory{.epoch = at(event.producer_epochs),
+                           .last_sequence = unless_negative(at(event.last_sequences)),
+                           .coordinator_epoch = unless_negative(at(event.coordinator_epochs)),
+                           .txn_first_offset = unless_negative(at(event.txn_first_offsets))});
     }
-    check_rebuilt(logs_[replica_ref.key], told, replica_ref);
+    check_rebuilt(logs_[replica_ref.key], reported, replica_ref);
 }
 
-void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref) {
-    for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
+void ProducerChecker::check_rebuilt(Log& log, const Memories& reported,
+                                    const ReplicaRef& replica_ref) {
+    for (const auto& [id, memory] : reported) log.known.producers.try_emplace(id);
     const bool is_judged = log.complete && !processes_.node(replica_ref.broker).disk_erred_at;
     for (auto& [id, producer] : log.known.producers) {
-        const auto memory = sim::optional_at(told, id);
+        const auto memory = sim::optional_at(reported, id);
         const ProducerHistory::Missing missing{
             .first_below = std::max(log.known.log_start_max, producer.expired_below),
             .any_below = producer.compacted_below,
@@ -214,11 +216,11 @@ void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const Replic
     log.is_rebuilt = false;
 }
 
-void ProducerChecker::on(const LogTruncated& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const LogTruncated& event, const ReplicaRef& replica_ref) {
     Log* const log = find(replica_ref);
     if (!log) return;
     if (!log->before_cut) log->before_cut = log->known;
-    cut(log->known, fact.to);
+    cut(log->known, event.to);
     begin_rebuild(*log, replica_ref);
 }
 
@@ -226,16 +228,16 @@ void ProducerChecker::on(const LogTruncationFlushed&, const ReplicaRef& replica_
     if (Log* const log = find(replica_ref)) log->before_cut.reset();
 }
 
-void ProducerChecker::on(const LogRestarted& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const LogRestarted& event, const ReplicaRef& replica_ref) {
     Log* const log = find(replica_ref);
     if (!log) return;
     if (!log->before_cut) log->before_cut = log->known;
     cut(log->known, 0);
-    log->known.log_start_max = fact.at;
+    log->known.log_start_max = event.at;
     begin_rebuild(*log, replica_ref);
 }
 
-void ProducerChecker::on(const LogLoaded& fact, const ReplicaRef& replica_ref) {
+void ProducerChecker::on(const LogLoaded& event, const ReplicaRef& replica_ref) {
     Log* log = find(replica_ref);
     if (!log) {
         if (replica_ref.replica && replica_ref.replica->exists) return;
@@ -243,8 +245,8 @@ void ProducerChecker::on(const LogLoaded& fact, const ReplicaRef& replica_ref) {
         log->complete = false;
     }
     if (log->before_cut) log->known = *std::exchange(log->before_cut, std::nullopt);
-    cut(log->known, fact.log_end);
-    log->known.log_start_max = std::max(log->known.log_start_max, fact.log_start);
+    cut(log->known, event.log_end);
+    log->known.log_start_max = std::max(log->known.log_start_max, event.log_start);
     begin_rebuild(*log, replica_ref);
 }
 

@@ -10,7 +10,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -75,27 +75,27 @@ private:
     };
     using ReplicaRef = ReplicaLocation;
 
-    void on(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
-    void on(const model::TxnMarkerAppended& fact, const ReplicaRef& replica_ref);
-    void on(const model::ProducerStateChanged& fact, const ReplicaRef& replica_ref);
-    void on(const model::ProducerStatesRebuilt& fact, const ReplicaRef& replica_ref);
-    void on(const model::ProducersExpired& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogCreated& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogLoaded& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogTruncated& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogTruncationFlushed& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogRestarted& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogStartMoved& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogCleaned& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogClosed& fact, const ReplicaRef& replica_ref);
-    void on(const model::LogSetAside& fact, const ReplicaRef& replica_ref);
+    void on(const model::BatchAppended& event, const ReplicaRef& replica_ref);
+    void on(const model::TxnMarkerAppended& event, const ReplicaRef& replica_ref);
+    void on(const model::ProducerStateChanged& event, const ReplicaRef& replica_ref);
+    void on(const model::ProducerStatesRebuilt& event, const ReplicaRef& replica_ref);
+    void on(const model::ProducersExpired& event, const ReplicaRef& replica_ref);
+    void on(const model::LogCreated& event, const ReplicaRef& replica_ref);
+    void on(const model::LogLoaded& event, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncated& event, const ReplicaRef& replica_ref);
+    void on(const model::LogTruncationFlushed& event, const ReplicaRef& replica_ref);
+    void on(const model::LogRestarted& event, const ReplicaRef& replica_ref);
+    void on(const model::LogStartMoved& event, const ReplicaRef& replica_ref);
+    void on(const model::LogCleaned& event, const ReplicaRef& replica_ref);
+    void on(const model::LogClosed& event, const ReplicaRef& replica_ref);
+    void on(const model::LogSetAside& event, const ReplicaRef& replica_ref);
 
     using Memories = std::map<std::int64_t, ProducerMemory>;
     Log* find(const ReplicaRef& replica_ref);
     static void cut(Known& known, std::int64_t end);
     void begin_rebuild(Log& log, const ReplicaRef& replica_ref);
     void settle(const ReplicaRef& replica_ref);
-    void check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref);
+    void check_rebuilt(Log& log, const Memories& reported, const ReplicaRef& replica_ref);
     void violate(const ReplicaRef& replica_ref, std::int64_t producer,
                  const std::optional<ProducerMemory>& expected,
                  const std::optional<ProducerMemory>& observed, sim::EventId witness);

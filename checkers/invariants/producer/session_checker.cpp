@@ -20,8 +20,8 @@ void SessionChecker::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* sent = event.as<model::ProducerBatchSent>()) {
         if (sent->producer_id) begin(*sent, event);
-    } else if (const auto* told = event.as<model::ProducerBatchAcknowledged>()) {
-        end(told->partition, told->batch, event);
+    } else if (const auto* reported = event.as<model::ProducerBatchAcknowledged>()) {
+        end(reported->partition, reported->batch, event);
     } else if (const auto* retried = event.as<model::ProducerBatchRetried>()) {
         end(retried->partition, retried->batch, event);
     } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
@@ -33,34 +33,35 @@ void SessionChecker::on_event(const Events& event) {
     }
 }
 
-void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event& event) {
-    const auto [owner, is_new] = owners_.try_emplace({fact.producer_id, fact.producer_epoch},
+void SessionChecker::on(const model::ProducerIdObtained& payload, const sim::Event& event) {
+    const auto [owner, is_new] = owners_.try_emplace({payload.producer_id, payload.producer_epoch},
                                                      Owner{session_of(event), event.id});
     if (is_new || owner->second.session == session_of(event)) return;
-    violations_.add(
-        Invariant::kUniqueProducerEpoch,
-        {.text = fmt::format("producer id {}", fact.producer_id), .producer_id = fact.producer_id},
-        fmt::format("another epoch than {}", fact.producer_epoch), "two producers have it",
-        {owner->second.event});
+    violations_.add(Invariant::kUniqueProducerEpoch,
+                    {.text = fmt::format("producer id {}", payload.producer_id),
+                     .producer_id = payload.producer_id},
+                    fmt::format("another epoch than {}", payload.producer_epoch),
+                    "two producers have it", {owner->second.event});
 }
 
-void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {
+void SessionChecker::begin(const model::ProducerBatchSent& payload, const sim::Event& event) {
     InFlight& all = under_way_[session_of(event)];
-    auto found = all.find(fact.partition);
-    if (found == all.end()) found = all.emplace(std::string(fact.partition), ToLeader()).first;
+    auto found = all.find(payload.partition);
+    if (found == all.end()) found = all.emplace(std::string(payload.partition), ToLeader()).first;
     ToLeader& known = found->second;
-    const std::tuple latest(fact.broker.value(), *fact.producer_id, fact.producer_epoch);
+    const std::tuple latest(payload.broker.value(), *payload.producer_id, payload.producer_epoch);
     if (std::exchange(known.broker_id_and_epoch, latest) != latest) known.batches.clear();
     // A log recognizes a retry by its sequence number, even if the producer has rebuilt the batch.
     std::erase_if(known.batches, [&](const Batch& each) {
-        return each.number == fact.batch ||
-               (fact.base_sequence && each.base_sequence == fact.base_sequence);
+        return each.number == payload.batch ||
+               (payload.base_sequence && each.base_sequence == payload.base_sequence);
     });
-    known.batches.push_back({fact.batch, fact.base_sequence});
+    known.batches.push_back({payload.batch, payload.base_sequence});
     if (std::ssize(known.batches) <= kBatchesKnownToLogs) return;
-    violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
-                    fmt::format("at most {} batches", kBatchesKnownToLogs),
-                    fmt::format("{} of producer id {}", known.batches.size(), *fact.producer_id));
+    violations_.add(
+        Invariant::kAtMostFiveInFlight, about_partition(payload.partition),
+        fmt::format("at most {} batches", kBatchesKnownToLogs),
+        fmt::format("{} of producer id {}", known.batches.size(), *payload.producer_id));
 }
 
 void SessionChecker::end(std::string_view partition, std::uint64_t batch, const sim::Event& event) {

@@ -11,7 +11,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/violation.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -49,8 +49,8 @@ private:
     };
     using InFlight = std::map<std::string, ToLeader, std::less<>>;  // By partition.
 
-    void on(const model::ProducerIdObtained& fact, const sim::Event& event);
-    void begin(const model::ProducerBatchSent& fact, const sim::Event& event);
+    void on(const model::ProducerIdObtained& payload, const sim::Event& event);
+    void begin(const model::ProducerBatchSent& payload, const sim::Event& event);
     void end(std::string_view partition, std::uint64_t batch, const sim::Event& event);
 
     Violations& violations_;

@@ -42,7 +42,7 @@ void CommittedPartitions::commit(const Change& change) {
     const auto key = std::pair(now.topic_id, now.partition);
     check_sets(now, at);
     if (const auto old = partitions_.find(key); old != partitions_.end()) {
-        if (!change.is_of_assignment) check_epochs(old->second, now, at);
+        if (!change.concerns_assignment) check_epochs(old->second, now, at);
         check_reassignment(old->second, now, at);
     }
     partitions_.insert_or_assign(key, Partition{.state = now, .decided_at = at});

@@ -8,7 +8,7 @@
 
 #include "checkers/invariants/replication/replication_checker.h"
 #include "checkers/invariants/violation.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -30,7 +30,7 @@ public:
         sim::EventId decided_at;
         /// True if only the replica assignment changed, so that the epochs need not increase. This
         /// happens with ZooKeeper, which stores the assignment and the epochs in different znodes.
-        bool is_of_assignment = false;
+        bool concerns_assignment = false;
         /// The replicas that a reassignment is removing or has removed. With ZooKeeper, a leader
         /// may stop waiting for them while they are still in the ISR. With KRaft, the list is
         /// always empty.

@@ -15,8 +15,8 @@ void DirectoryChecker::on_event(const Events& event) {
     }
     if (failures_.empty()) return;
     with_partition<BecameLeader, BecameFollower, FollowerStateUpdated, FollowerReadServed,
-                   IsrChangeProposed>(shadows_, event, [&](const auto& fact, const auto& logs) {
-        on_activity(event, logs, fact.broker);
+                   IsrChangeProposed>(shadows_, event, [&](const auto& payload, const auto& logs) {
+        on_activity(event, logs, payload.broker);
     });
 }
 

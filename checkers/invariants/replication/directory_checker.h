@@ -10,7 +10,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

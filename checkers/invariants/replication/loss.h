@@ -81,7 +81,8 @@ struct Loss {
     Cause cause = Cause::kNone;
     std::vector<sim::EventId> because = {};  // The election or the faults that caused the loss.
     std::optional<UndetectedDivergence> difference = std::nullopt;
-    std::vector<std::int32_t> struck = {};  // The brokers that lost the records because of faults.
+    std::vector<std::int32_t> affected =
+        {};  // The brokers that lost the records because of faults.
     /// Set if the topic was deleted and created again. The value is the event that created the new
     /// partition. After that event, this loss no longer excuses missing records.
     std::optional<sim::EventId> ended_at = std::nullopt;

@@ -25,10 +25,10 @@ const LossOracle::Ghost* LossOracle::latest_ghost(std::string_view partition) co
 // --- Taint ---------------------------------------------------------------------------------
 
 void LossOracle::on_event(const Events& event) {
-    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
-        add_loss_of_late_leader(log, fact);
-        note_restart_of_leader(log, fact, event.id);
-        if (metadata_lost_) add_loss_by_old_metadata(log, fact, event.id);
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& payload, const auto& log) {
+        add_loss_of_late_leader(log, payload);
+        note_restart_of_leader(log, payload, event.id);
+        if (metadata_lost_) add_loss_by_old_metadata(log, payload, event.id);
     });
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
@@ -63,9 +63,9 @@ void LossOracle::on_event(const Events& event) {
 /// Stops counting records as committed once the latest leader has deleted them. The records may
 /// still reappear, because the next leader may be a replica that never learned the new log start
 /// offset.
-void LossOracle::on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact) {
+void LossOracle::on_log_start(const PartitionShadow& partition, const model::LogStartMoved& event) {
     Ghost& ghost = ghost_of(partition);
-    if (ghost.latest_leader == fact.broker) ghost.committed.cut_begin(fact.to);
+    if (ghost.latest_leader == event.broker) ghost.committed.cut_begin(event.to);
 }
 
 bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broker) {
@@ -73,8 +73,8 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
     if (!ghost.tainted.contains(broker)) return false;
     if (damage_.damaged_at(partition, broker)) return true;
     const ReplicaShadow* shadow = partition.find(model::BrokerId(broker));
-    const bool was_read = shadow && shadow->exists &&
-                          shadow->loaded_at.value() > damage_.struck_at(partition, broker);
+    const bool was_read =
+        shadow && shadow->exists && shadow->loaded_at.value() > damage_.fired_at(partition, broker);
     if (!was_read || shadow->end.value() < std::max(ghost.committed_end, ghost.late_end) ||
         first_committed_missing(partition, broker))
         return true;
@@ -168,8 +168,8 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
         // An empty set means that no replica is eligible, because a change of min.insync.replicas
         // has cleared the ELR. The result then depends on whether a fault hit the latest leader.
         const auto& leader = ghost->latest_leader;
-        const bool was_struck = leader && damage_.struck_at(*ghost->partition, *leader) > 0;
-        return was_struck ? std::optional<std::int64_t>(0) : std::nullopt;
+        const bool was_affected = leader && damage_.fired_at(*ghost->partition, *leader) > 0;
+        return was_affected ? std::optional<std::int64_t>(0) : std::nullopt;
     }
     std::int64_t from = ghost->committed_end;
     for (const auto& [broker, taint] : *ghost->all_lost) from = std::min(from, taint.from);

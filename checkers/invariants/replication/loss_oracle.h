@@ -16,7 +16,7 @@
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -231,12 +231,13 @@ private:
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const PartitionState& state);
-    void add_loss_of_late_leader(const PartitionShadow& partition, const model::BecameLeader& fact);
-    void note_restart_of_leader(const PartitionShadow& partition, const model::BecameLeader& fact,
+    void add_loss_of_late_leader(const PartitionShadow& partition,
+                                 const model::BecameLeader& event);
+    void note_restart_of_leader(const PartitionShadow& partition, const model::BecameLeader& event,
                                 sim::EventId at);
     void note_uncommitted_loss(const PartitionShadow& partition, Loss loss, const Taints& all_lost);
-    void add_loss_by_old_metadata(const PartitionShadow& partition, const model::BecameLeader& fact,
-                                  sim::EventId at);
+    void add_loss_by_old_metadata(const PartitionShadow& partition,
+                                  const model::BecameLeader& event, sim::EventId at);
     void add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
                                 std::int32_t leader_epoch, sim::EventId at);
     const Ghost* latest_ghost(std::string_view partition) const;
@@ -249,7 +250,7 @@ private:
     void note_election(const PartitionShadow& partition, const PartitionState& state);
     void note_overlooked(const PartitionShadow& partition, const Brokers& members,
                          Loss::Cause cause);
-    void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact);
+    void on_log_start(const PartitionShadow& partition, const model::LogStartMoved& event);
     void note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost);
     static std::int64_t divergence_offset(const PartitionShadow& partition,
                                           std::optional<std::int32_t> old_leader,

@@ -120,8 +120,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
             // The topic was created again, so losses in the deleted topic must no longer excuse
             // missing records. However, a loss of metadata may have undone the deletion. In that
             // case, keep each loss whose leader started after the deletion.
-            const bool is_of_deleted = !metadata_lost_ || loss.elected_at < *deleted;
-            if (loss.is_in(partition.label) && is_of_deleted) loss.ended_at = state.decided_at;
+            const bool concerns_deleted = !metadata_lost_ || loss.elected_at < *deleted;
+            if (loss.is_in(partition.label) && concerns_deleted) loss.ended_at = state.decided_at;
         }
     }
     if (metadata_lost_) add_loss_by_metadata(partition, state);
@@ -168,17 +168,17 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
 }
 
 void LossOracle::on_view(const ViewEvents& event) {
-    const model::PartitionChanged& fact = *event.as<model::PartitionChanged>();
-    const std::string name = label_in(fact);
-    const PartitionState state{.leader_epoch = fact.leader_epoch,
-                               .leader = fact.leader,
-                               .replicas = {fact.replicas.begin(), fact.replicas.end()},
-                               .isr = {fact.isr.begin(), fact.isr.end()},
-                               .elr = {fact.elr.begin(), fact.elr.end()},
-                               .min_isr = fact.min_isr,
+    const model::PartitionChanged& payload = *event.as<model::PartitionChanged>();
+    const std::string name = label_in(payload);
+    const PartitionState state{.leader_epoch = payload.leader_epoch,
+                               .leader = payload.leader,
+                               .replicas = {payload.replicas.begin(), payload.replicas.end()},
+                               .isr = {payload.isr.begin(), payload.isr.end()},
+                               .elr = {payload.elr.begin(), payload.elr.end()},
+                               .min_isr = payload.min_isr,
                                .decided_at = event.id};
     view_.insert_or_assign(name, state);
-    if (fact.unclean && fact.leader && may_elect_uncleanly_(name))
+    if (payload.unclean && payload.leader && may_elect_uncleanly_(name))
         unclean_in_view_.emplace(name, state);
 }
 

@@ -135,7 +135,7 @@ void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss lo
     loss.begin = loss.end = std::max<std::int64_t>(log ? log->end.value() : 0, taint->second.from);
     loss.cause = taint->second.cause;
     loss.because = {taint->second.since};
-    for (const auto& [broker, each] : all_lost) loss.struck.push_back(broker);
+    for (const auto& [broker, each] : all_lost) loss.affected.push_back(broker);
     Ghost& ghost = ghost_of(partition);
     ghost.uncommitted_losses.push_back(std::move(loss));
     for (const auto& [epoch, to] : ghost.late_high_watermarks) {
@@ -147,11 +147,11 @@ void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss lo
 /// committed records, it does not count as a new leader. However, it may be missing uncommitted
 /// records that it had fetched from the previous leader.
 void LossOracle::note_restart_of_leader(const PartitionShadow& partition,
-                                        const model::BecameLeader& fact, sim::EventId at) {
+                                        const model::BecameLeader& event, sim::EventId at) {
     const Ghost& ghost = ghost_of(partition);
-    const std::int32_t leader = fact.broker.value(), epoch = fact.leader_epoch.value();
+    const std::int32_t leader = event.broker.value(), epoch = event.leader_epoch.value();
     const bool leads_again = ghost.latest_leader == leader &&
-                             partition.leaders.contains(fact.leader_epoch) && ghost.in_force &&
+                             partition.leaders.contains(event.leader_epoch) && ghost.in_force &&
                              ghost.in_force->leader_epoch == epoch;
     if (!leads_again || !ghost.all_lost || first_committed_missing(partition, leader)) return;
     note_uncommitted_loss(
@@ -188,7 +188,7 @@ void LossOracle::blame_faults(Loss& loss, const Taints& all_lost) {
     loss.because.clear();
     for (const auto& [broker, each] : all_lost) {
         loss.because.push_back(each.since);
-        loss.struck.push_back(broker);
+        loss.affected.push_back(broker);
     }
     std::ranges::sort(loss.because);
 }
@@ -246,21 +246,22 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
 /// epoch that has ended, or leads a topic that has since been recreated. Second, a controller may
 /// have forgotten an election, and may give the same leader epoch to another broker.
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
-                                          const model::BecameLeader& fact, sim::EventId at) {
+                                          const model::BecameLeader& event, sim::EventId at) {
     const Ghost* latest = latest_ghost(partition.label);
-    const ReplicaShadow* log = partition.find(fact.broker);
+    const ReplicaShadow* log = partition.find(event.broker);
     if (!latest || !log) return;
     const std::int32_t led =
         partition.leaders.empty() ? -1 : partition.leaders.rbegin()->first.value();
     const std::int32_t epoch = std::max(latest->in_force->leader_epoch, led);
-    const bool is_new_epoch = fact.leader_epoch.value() >= epoch && fact.leader_epoch.value() > led;
+    const bool is_new_epoch =
+        event.leader_epoch.value() >= epoch && event.leader_epoch.value() > led;
     const bool is_old_topic = latest->partition != &partition;
     const std::int64_t begin = is_old_topic ? 0 : log->end.value();
     if (!is_old_topic && (is_new_epoch || begin >= latest->committed_end)) return;
     losses_.push_back({.partition = partition.label,
                        .begin = begin,
                        .end = latest->committed_end,
-                       .leader = fact.broker.value(),
+                       .leader = event.broker.value(),
                        .leader_epoch = epoch + 1,
                        .elected_at = at,
                        .cause = Loss::Cause::kMetadataLost,
@@ -272,19 +273,19 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
 /// lead, in its outdated epoch. The records that broker 1 acknowledges will be lost, so this
 /// function extends the loss of the unclean election to include them.
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
-                                         const model::BecameLeader& fact) {
+                                         const model::BecameLeader& event) {
     for (Loss& loss : losses_) {
         const bool is_unclean = loss.cause == Loss::Cause::kUncleanElection ||
                                 loss.cause == Loss::Cause::kStaleMinIsr ||
                                 loss.cause == Loss::Cause::kRemovedFromReplicas;
         if (!is_unclean || !loss.is_in(partition.label) ||
-            loss.leader_epoch <= fact.leader_epoch.value())
+            loss.leader_epoch <= event.leader_epoch.value())
             continue;
         // Do not extend the loss if this epoch has had a leader before. A restarted broker may
         // still have old metadata for an epoch in which it has already led.
-        if (partition.leaders.contains(fact.leader_epoch)) return;
+        if (partition.leaders.contains(event.leader_epoch)) return;
         loss.begin =
-            std::min(loss.begin, divergence_offset(partition, fact.broker.value(), loss.leader));
+            std::min(loss.begin, divergence_offset(partition, event.broker.value(), loss.leader));
         return;
     }
 }

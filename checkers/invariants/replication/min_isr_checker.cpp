@@ -19,20 +19,21 @@ void MinIsrChecker::on_event(const Events& event) {
         lowest = std::min(lowest, value);
     }
     if (!setup_) return;
-    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& payload, const auto& log) {
         const std::string name(topic_of(log.label));
-        const TopicSetup* topic = setup_->topic_at(fact.broker.value(), name);
+        const TopicSetup* topic = setup_->topic_at(payload.broker.value(), name);
         if (!topic) return;
-        auto least = std::min<std::int64_t>(topic->min_insync_replicas, std::ssize(fact.replicas));
+        auto least =
+            std::min<std::int64_t>(topic->min_insync_replicas, std::ssize(payload.replicas));
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
         // If the topic was deleted and created again, accept a value as low as 1. The run's
         // configuration describes only the original topic.
         if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
-        if (fact.min_isr >= least) return;
-        violations_.add(Invariant::kMinIsrAsConfigured, about_replica(log.label, fact.broker),
+        if (payload.min_isr >= least) return;
+        violations_.add(Invariant::kMinIsrAsConfigured, about_replica(log.label, payload.broker),
                         fmt::format("min.insync.replicas={}", least),
-                        fmt::format("a leader that needs {}", fact.min_isr));
+                        fmt::format("a leader that needs {}", payload.min_isr));
     });
 }
 

@@ -8,7 +8,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

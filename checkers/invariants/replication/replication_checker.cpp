@@ -26,8 +26,8 @@ void ReplicationChecker::on_event(const Events& event) {
                    BecameLeader, BecameFollower, ReplicaStopped, IsrChangeProposed, IsrCommitted,
                    IsrChangeReverted, FetcherStarted, FetcherStopped, ProduceFailed, LogTruncated,
                    LogRestarted, MinIsrChanged, FollowerReadServed>(
-        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, {partition, ghost_of(partition), BrokerId(fact.broker).value()});
+        shadows_, event, [&](const auto& payload, PartitionShadow& partition) {
+            on(payload, {partition, ghost_of(partition), BrokerId(payload.broker).value()});
         });
     if (const auto* registered = event.as<BrokerRegistered>()) {
         registered_at_[registered->broker] = event.id.value();
@@ -109,8 +109,8 @@ void ReplicationChecker::check_epoch_goes_up(const ReplicaRef& replica_ref, cons
     }
 }
 
-void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
-    const std::int32_t epoch = fact.leader_epoch.value();
+void ReplicationChecker::on(const BecameLeader& event, ReplicaRef replica_ref) {
+    const std::int32_t epoch = event.leader_epoch.value();
     Replica& replica = replica_of(replica_ref);
     check_leader_of_epoch(replica_ref, epoch, replica_ref.broker);
     check_epoch_goes_up(replica_ref, replica, epoch);
@@ -134,21 +134,21 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
         }
     }
     const ReplicaShadow& shadow = replica_ref.log();
-    replica_ref.partition.leaders.insert_or_assign(fact.leader_epoch, fact.broker);
+    replica_ref.partition.leaders.insert_or_assign(event.leader_epoch, event.broker);
     replica = Replica{.role = Role::kLeader,
                       .since = violations_.event().value(),
                       .epoch = epoch,
-                      .min_isr = fact.min_isr,
+                      .min_isr = event.min_isr,
                       .high_watermark = shadow.high_watermark.value(),
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
-    set_isr(replica_ref, replica, numbers_of(fact.isr));
+    set_isr(replica_ref, replica, numbers_of(event.isr));
     // Note the ISR members that are no longer assigned to the partition, because the leader need
     // not wait for them. With ZooKeeper, the controller ends a reassignment in two steps. It first
     // sends the new replica list to the leader, and then shrinks the ISR.
     // Source: Kafka 3.9, KafkaController.onPartitionReassignment.
     for (const std::int32_t broker : replica_ref.ghost.ever_leaving) {
-        if (replica.isr.contains(broker) && !sim::contains(fact.replicas, BrokerId(broker)))
+        if (replica.isr.contains(broker) && !sim::contains(event.replicas, BrokerId(broker)))
             replica.unassigned.insert(broker);
     }
     replica_ref.ghost.high_watermark_max =
@@ -183,11 +183,11 @@ void ReplicationChecker::set_isr(const ReplicaRef& replica_ref, Replica& replica
     }
 }
 
-void ReplicationChecker::on(const BecameFollower& fact, ReplicaRef replica_ref) {
-    const std::int32_t epoch = fact.leader_epoch.value();
+void ReplicationChecker::on(const BecameFollower& event, ReplicaRef replica_ref) {
+    const std::int32_t epoch = event.leader_epoch.value();
     Replica& replica = replica_of(replica_ref);
     std::optional<std::int32_t> leader;
-    if (fact.leader) leader = fact.leader->value();
+    if (event.leader) leader = event.leader->value();
     check_leader_of_epoch(replica_ref, epoch, leader);
     check_epoch_goes_up(replica_ref, replica, epoch);
     if (replica.role == Role::kLeader && replica.epoch == epoch) {
@@ -206,9 +206,9 @@ void ReplicationChecker::on(const ReplicaStopped&, ReplicaRef replica_ref) {
     replica.since = violations_.event().value();
 }
 
-void ReplicationChecker::on(const FetcherStarted& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const FetcherStarted& event, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
-    const std::int32_t leader = fact.leader.value();
+    const std::int32_t leader = event.leader.value();
     if (replica.fetches_from) {
         violate(Invariant::kFollowsCommittedMetadata, replica_ref,
                 fmt::format("to fetch from {} alone", *replica.fetches_from),
@@ -225,47 +225,47 @@ void ReplicationChecker::on(const FetcherStopped&, ReplicaRef replica_ref) {
 
 // --- Leaders -------------------------------------------------------------------------------
 
-void ReplicationChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
-    if (fact.origin != AppendedBy::kClient && fact.origin != AppendedBy::kCoordinator) return;
-    const auto known = replica_ref.ghost.leaders.find(fact.leader_epoch);
+void ReplicationChecker::on(const BatchAppended& event, ReplicaRef replica_ref) {
+    if (event.origin != AppendedBy::kClient && event.origin != AppendedBy::kCoordinator) return;
+    const auto known = replica_ref.ghost.leaders.find(event.leader_epoch);
     if (known != replica_ref.ghost.leaders.end() && known->second.leader != replica_ref.broker) {
         violate(Invariant::kOneLeaderPerEpoch, replica_ref,
-                fmt::format("only the leader of epoch {} to append in it", fact.leader_epoch),
-                fmt::format("a batch at {}", fact.base), {known->second.said_at});
+                fmt::format("only the leader of epoch {} to append in it", event.leader_epoch),
+                fmt::format("a batch at {}", event.base), {known->second.said_at});
     }
 }
 
-void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const HighWatermarkMoved& event, ReplicaRef replica_ref) {
     Ghost& ghost = replica_ref.ghost;
     Replica& replica = replica_of(replica_ref);
-    if (fact.reason == HighWatermarkReason::kFollower) {
-        if (ghost.high_watermark_max >= 0 && fact.to > ghost.high_watermark_max) {
+    if (event.reason == HighWatermarkReason::kFollower) {
+        if (ghost.high_watermark_max >= 0 && event.to > ghost.high_watermark_max) {
             violate(Invariant::kIsrReachesHighWatermark, replica_ref,
                     fmt::format("at most {}, the highest of any leader", ghost.high_watermark_max),
-                    fmt::format("a follower's high watermark {}", fact.to));
+                    fmt::format("a follower's high watermark {}", event.to));
         }
         return;
     }
-    if (fact.reason != HighWatermarkReason::kLeader || replica.role != Role::kLeader) return;
-    if (fact.to < replica.high_watermark) {
+    if (event.reason != HighWatermarkReason::kLeader || replica.role != Role::kLeader) return;
+    if (event.to < replica.high_watermark) {
         violate(Invariant::kIsrReachesHighWatermark, replica_ref,
                 fmt::format("at least {}", replica.high_watermark),
-                fmt::format("the leader's high watermark {}", fact.to),
+                fmt::format("the leader's high watermark {}", event.to),
                 {sim::EventId(replica.since)});
     }
-    replica.high_watermark = fact.to;
-    ghost.high_watermark_max = std::max(ghost.high_watermark_max, fact.to);
+    replica.high_watermark = event.to;
+    ghost.high_watermark_max = std::max(ghost.high_watermark_max, event.to);
     const auto in_sync = static_cast<std::int32_t>(replica.isr.size());
     if (in_sync < replica.min_isr) {
         violate(Invariant::kNoCommitBelowMinIsr, replica_ref,
                 fmt::format("no progress with {} in sync", in_sync),
-                fmt::format("high watermark {} though {} must be", fact.to, replica.min_isr));
+                fmt::format("high watermark {} though {} must be", event.to, replica.min_isr));
     }
     if (replica.epoch != ghost.latest_epoch) {
-        return losses_.on_late_high_watermark(replica_ref.partition, fact.to, replica.epoch);
+        return losses_.on_late_high_watermark(replica_ref.partition, event.to, replica.epoch);
     }
-    check_covered(replica_ref, replica, fact.from, fact.to);
-    losses_.commit(replica_ref.partition, replica_ref.broker, fact.to);
+    check_covered(replica_ref, replica, event.from, event.to);
+    losses_.commit(replica_ref.partition, replica_ref.broker, event.to);
 }
 
 /// Checks that the followers have the leader's records in [from, to). The check covers the leader's
@@ -282,7 +282,7 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
         if (!shadow || !shadow->exists) return;
         const auto missing = replica_ref.partition.removed.first_missing(
             runs, shadow->runs, std::max(from, shadow->log_start.value()), to);
-        if (!missing || was_struck_since_fetch(replica_ref, leader, broker)) return;
+        if (!missing || was_affected_since_fetch(replica_ref, leader, broker)) return;
         if (has_new_replica(replica_ref, leader, broker)) return;
         const bool is_short = shadow->end.value() <= *missing;
         violate(is_short ? Invariant::kIsrReachesHighWatermark : Invariant::kIsrHasCommitted,
@@ -302,25 +302,26 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
 }
 
 /// Returns the replicas that may have lost records because of a fault after `event`.
-ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& replica_ref,
-                                                             std::uint64_t event) const {
-    Brokers struck;
+ReplicationChecker::Brokers ReplicationChecker::fired_since(const ReplicaRef& replica_ref,
+                                                            std::uint64_t event) const {
+    Brokers affected;
     for (const auto& [id, shadow] : replica_ref.partition.replicas) {
-        if (damage_.struck_at(replica_ref.partition, id.value()) > event) struck.insert(id.value());
+        if (damage_.fired_at(replica_ref.partition, id.value()) > event)
+            affected.insert(id.value());
     }
-    return struck;
+    return affected;
 }
 
 /// Returns true if a fault may have removed the follower's records after its last fetch. A leader
 /// that cannot reach the controller still believes that the follower has these records.
-bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
-                                                const Replica& leader,
-                                                std::int32_t follower) const {
+bool ReplicationChecker::was_affected_since_fetch(const ReplicaRef& replica_ref,
+                                                  const Replica& leader,
+                                                  std::int32_t follower) const {
     const auto fetch = leader.fetches.find(follower);
     if (fetch == leader.fetches.end()) return false;
     const std::uint64_t sent_after =
-        fetch->second.is_of_earlier_life ? leader.since : fetch->second.event.value();
-    return damage_.struck_at(replica_ref.partition, follower) > sent_after;
+        fetch->second.is_from_earlier_incarnation ? leader.since : fetch->second.event.value();
+    return damage_.fired_at(replica_ref.partition, follower) > sent_after;
 }
 
 /// Returns true if the follower's replica was replaced without the leader knowing. This happens if
@@ -345,16 +346,16 @@ std::vector<WitnessStep> ReplicationChecker::append_by_leader(const ReplicaRef& 
     return {{batch->written_at, "the record of the leader"}};
 }
 
-void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const ProduceCommitted& event, ReplicaRef replica_ref) {
     Ghost& ghost = replica_ref.ghost;
     const Replica& replica = replica_of(replica_ref);
-    const std::int64_t begin = fact.first_offset.value();
-    const std::int64_t end = fact.last_offset.value() + 1;
-    if (fact.high_watermark.value() < end || fact.maximal_isr < fact.min_isr) {
+    const std::int64_t begin = event.first_offset.value();
+    const std::int64_t end = event.last_offset.value() + 1;
+    if (event.high_watermark.value() < end || event.maximal_isr < event.min_isr) {
         violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
-                fmt::format("high watermark {} and {} in sync", end, fact.min_isr),
-                fmt::format("high watermark {} and {} in sync", fact.high_watermark.value(),
-                            fact.maximal_isr));
+                fmt::format("high watermark {} and {} in sync", end, event.min_isr),
+                fmt::format("high watermark {} and {} in sync", event.high_watermark.value(),
+                            event.maximal_isr));
     }
     if (replica.role != Role::kLeader) return;
     const EpochRuns& runs = replica_ref.log().runs;
@@ -363,7 +364,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         // retry, even if faults have since removed these records from followers.
         const bool was_committed = end <= losses_.committed_end(replica_ref.partition);
         check_covered(replica_ref, replica, begin, end,
-                      was_committed ? struck_since(replica_ref, replica.since) : Brokers());
+                      was_committed ? fired_since(replica_ref, replica.since) : Brokers());
         losses_.commit(replica_ref.partition, replica_ref.broker, end);
         return;
     }
@@ -382,7 +383,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     // Skip the check if a fault hit the latest leader after its election, because the fault may
     // have removed the records. It does not matter whether that leader is still in the ISR or ELR.
     const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
-    if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
+    if (damage_.fired_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing = runs.first_missing_in(
             latest->runs, std::max(*uncommitted, latest->log_start.value()), end)) {
         violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
@@ -393,70 +394,70 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     }
 }
 
-void ReplicationChecker::on(const ProduceFailed& fact, ReplicaRef replica_ref) {
-    if (fact.error == "NOT_ENOUGH_REPLICAS" && fact.first_offset) {
+void ReplicationChecker::on(const ProduceFailed& event, ReplicaRef replica_ref) {
+    if (event.error == "NOT_ENOUGH_REPLICAS" && event.first_offset) {
         violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
                 "nothing written when NOT_ENOUGH_REPLICAS is answered",
-                fmt::format("records at {}", fact.first_offset->value()));
+                fmt::format("records at {}", event.first_offset->value()));
     }
 }
 
 // --- In-sync replicas ----------------------------------------------------------------------
 
 /// Returns true if the fetch carries the broker epoch of a registration that came after `event`.
-bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
+bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& payload,
                                        std::uint64_t event) const {
-    const auto registered = registered_as_.find(fact.follower.value());
-    return fact.broker_epoch && registered != registered_as_.end() &&
-           registered->second == fact.broker_epoch->value() &&
+    const auto registered = registered_as_.find(payload.follower.value());
+    return payload.broker_epoch && registered != registered_as_.end() &&
+           registered->second == payload.broker_epoch->value() &&
            registered_at_.at(registered->first) > event;
 }
 
-void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica_ref) {
-    const std::int32_t follower = fact.follower.value();
+void ReplicationChecker::on(const FollowerStateUpdated& event, ReplicaRef replica_ref) {
+    const std::int32_t follower = event.follower.value();
     const auto died_at = processes_.node(BrokerId(follower)).died_at;
     replica_of(replica_ref).fetches[follower] = {
         .event = violations_.event(),
-        .is_of_earlier_life = died_at && !is_sent_after(fact, died_at->value())};
-    const ReplicaShadow* shadow = replica_ref.partition.find(fact.follower);
+        .is_from_earlier_incarnation = died_at && !is_sent_after(event, died_at->value())};
+    const ReplicaShadow* shadow = replica_ref.partition.find(event.follower);
     const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
     if (!shadow || !shadow->exists || shadow->cut_by_length) return;
     // Skip a delayed fetch that the follower sent before a restart or in an earlier epoch.
-    if (replica.role != Role::kFollower || replica.epoch != fact.leader_epoch.value()) return;
+    if (replica.role != Role::kFollower || replica.epoch != event.leader_epoch.value()) return;
     // Skip a fetch that may have been sent before a fault hit the follower. Such a fetch can claim
     // records that the follower has since lost.
-    const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
-    if (struck > 0 && !is_sent_after(fact, struck)) return;
-    if (shadow->end < fact.end_offset) {
+    const std::uint64_t affected = damage_.fired_at(replica_ref.partition, follower);
+    if (affected > 0 && !is_sent_after(event, affected)) return;
+    if (shadow->end < event.end_offset) {
         violate(Invariant::kFollowerHasFetched, replica_ref,
-                fmt::format("{} to have all below {}", follower, fact.end_offset.value()),
+                fmt::format("{} to have all below {}", follower, event.end_offset.value()),
                 fmt::format("its log ends at {}", shadow->end.value()), {shadow->appended_at});
     }
 }
 
-void ReplicationChecker::on(const IsrChangeProposed& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const IsrChangeProposed& event, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
-    replica.maximal = numbers_of(fact.maximal);
+    replica.maximal = numbers_of(event.maximal);
     replica.proposed_at = violations_.event().value();
     losses_.on_isr_proposed(replica_ref.partition,
-                            static_cast<std::int32_t>(fact.partition_epoch.value()),
-                            numbers_of(fact.proposed));
+                            static_cast<std::int32_t>(event.partition_epoch.value()),
+                            numbers_of(event.proposed));
     check_maximal(replica_ref, replica);
-    if (!fact.joining) return;
-    const std::int64_t end = fact.joining_end ? fact.joining_end->value() : -1;
+    if (!event.joining) return;
+    const std::int64_t end = event.joining_end ? event.joining_end->value() : -1;
     const std::int64_t needed =
-        std::max(fact.high_watermark.value(), fact.leader_epoch_start.value());
+        std::max(event.high_watermark.value(), event.leader_epoch_start.value());
     if (end < needed) {
         violate(Invariant::kJoinsIsrWhenCaughtUp, replica_ref,
-                fmt::format("{} to have all below {}", fact.joining->value(), needed),
+                fmt::format("{} to have all below {}", event.joining->value(), needed),
                 fmt::format("it joins with all below {}", end));
     }
 }
 
-void ReplicationChecker::on(const IsrCommitted& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const IsrCommitted& event, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
-    const Brokers isr = numbers_of(fact.isr);
+    const Brokers isr = numbers_of(event.isr);
     check_joined(replica_ref, replica, isr);
     set_isr(replica_ref, replica, isr);
     check_maximal(replica_ref, replica);
@@ -472,10 +473,10 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
         if (!shadow || !shadow->exists) continue;
         // If a fault occurred after the proposal, the controller must handle it, and the leader is
         // not to blame.
-        if (damage_.struck_at(replica_ref.partition, broker) > leader.proposed_at) continue;
+        if (damage_.fired_at(replica_ref.partition, broker) > leader.proposed_at) continue;
         // Skip a follower that lost records after it sent its last fetch. The leader cannot know of
         // the loss, even if a slow link delivered that fetch after the fault.
-        if (was_struck_since_fetch(replica_ref, leader, broker)) continue;
+        if (was_affected_since_fetch(replica_ref, leader, broker)) continue;
         if (has_new_replica(replica_ref, leader, broker)) continue;
         // Skip a follower that lost records after the proposal because of an earlier fault. The
         // fault may have damaged a record, and a restart may then have truncated the log at that
@@ -491,24 +492,24 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
     }
 }
 
-void ReplicationChecker::on(const IsrChangeReverted& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const IsrChangeReverted& event, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
-    set_isr(replica_ref, replica, numbers_of(fact.isr));
+    set_isr(replica_ref, replica, numbers_of(event.isr));
     check_maximal(replica_ref, replica);
 }
 
-void ReplicationChecker::on(const MinIsrChanged& fact, ReplicaRef replica_ref) {
+void ReplicationChecker::on(const MinIsrChanged& event, ReplicaRef replica_ref) {
     Replica& replica = replica_of(replica_ref);
-    if (replica.epoch == fact.leader_epoch.value()) replica.min_isr = fact.to;
+    if (replica.epoch == event.leader_epoch.value()) replica.min_isr = event.to;
 }
 
 /// Checks that a follower serves only records below its own high watermark, and below the highest
 /// high watermark of any leader.
-void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_ref) {
-    const std::int64_t end = fact.end.value();
-    if (end > fact.high_watermark.value()) {
+void ReplicationChecker::on(const FollowerReadServed& event, ReplicaRef replica_ref) {
+    const std::int64_t end = event.end.value();
+    if (end > event.high_watermark.value()) {
         violate(Invariant::kFollowerServesCommitted, replica_ref,
-                fmt::format("records below its high watermark {}", fact.high_watermark.value()),
+                fmt::format("records below its high watermark {}", event.high_watermark.value()),
                 fmt::format("serves records up to {}", end));
     }
     const std::int64_t highest = replica_ref.ghost.high_watermark_max;
@@ -563,12 +564,12 @@ void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64
     }
 }
 
-void ReplicationChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
-    check_dropped(replica_ref, fact.from, fact.to);
+void ReplicationChecker::on(const LogTruncated& event, ReplicaRef replica_ref) {
+    check_dropped(replica_ref, event.from, event.to);
 }
 
-void ReplicationChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
-    check_dropped(replica_ref, fact.from, fact.at);
+void ReplicationChecker::on(const LogRestarted& event, ReplicaRef replica_ref) {
+    check_dropped(replica_ref, event.from, event.at);
 }
 
 }  // namespace assize::checkers

@@ -12,7 +12,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -49,7 +49,7 @@ private:
     /// The last fetch from a follower that the leader took into account.
     struct CountedFetch {
         sim::EventId event{0};
-        bool is_of_earlier_life = false;
+        bool is_from_earlier_incarnation = false;
     };
     struct Replica {
         Role role = Role::kNone;
@@ -91,23 +91,23 @@ private:
         const ReplicaShadow& log() const { return partition.replicas[model::BrokerId(broker)]; }
     };
 
-    void on(const model::BecameLeader& fact, ReplicaRef replica_ref);
-    void on(const model::BecameFollower& fact, ReplicaRef replica_ref);
-    void on(const model::ReplicaStopped& fact, ReplicaRef replica_ref);
-    void on(const model::IsrChangeProposed& fact, ReplicaRef replica_ref);
-    void on(const model::IsrCommitted& fact, ReplicaRef replica_ref);
-    void on(const model::IsrChangeReverted& fact, ReplicaRef replica_ref);
-    void on(const model::FollowerStateUpdated& fact, ReplicaRef replica_ref);
-    void on(const model::FetcherStarted& fact, ReplicaRef replica_ref);
-    void on(const model::FetcherStopped& fact, ReplicaRef replica_ref);
-    void on(const model::MinIsrChanged& fact, ReplicaRef replica_ref);
-    void on(const model::FollowerReadServed& fact, ReplicaRef replica_ref);
-    void on(const model::ProduceCommitted& fact, ReplicaRef replica_ref);
-    void on(const model::ProduceFailed& fact, ReplicaRef replica_ref);
-    void on(const model::BatchAppended& fact, ReplicaRef replica_ref);
-    void on(const model::HighWatermarkMoved& fact, ReplicaRef replica_ref);
-    void on(const model::LogTruncated& fact, ReplicaRef replica_ref);
-    void on(const model::LogRestarted& fact, ReplicaRef replica_ref);
+    void on(const model::BecameLeader& event, ReplicaRef replica_ref);
+    void on(const model::BecameFollower& event, ReplicaRef replica_ref);
+    void on(const model::ReplicaStopped& event, ReplicaRef replica_ref);
+    void on(const model::IsrChangeProposed& event, ReplicaRef replica_ref);
+    void on(const model::IsrCommitted& event, ReplicaRef replica_ref);
+    void on(const model::IsrChangeReverted& event, ReplicaRef replica_ref);
+    void on(const model::FollowerStateUpdated& event, ReplicaRef replica_ref);
+    void on(const model::FetcherStarted& event, ReplicaRef replica_ref);
+    void on(const model::FetcherStopped& event, ReplicaRef replica_ref);
+    void on(const model::MinIsrChanged& event, ReplicaRef replica_ref);
+    void on(const model::FollowerReadServed& event, ReplicaRef replica_ref);
+    void on(const model::ProduceCommitted& event, ReplicaRef replica_ref);
+    void on(const model::ProduceFailed& event, ReplicaRef replica_ref);
+    void on(const model::BatchAppended& event, ReplicaRef replica_ref);
+    void on(const model::HighWatermarkMoved& event, ReplicaRef replica_ref);
+    void on(const model::LogTruncated& event, ReplicaRef replica_ref);
+    void on(const model::LogRestarted& event, ReplicaRef replica_ref);
 
     Ghost& ghost_of(const PartitionShadow& partition);
     /// Returns the state of the broker's replica. The state is reset when the broker's process
@@ -122,12 +122,12 @@ private:
     void check_new_leader(const ReplicaRef& replica_ref, std::int32_t epoch);
     void check_covered(const ReplicaRef& replica_ref, const Replica& leader, std::int64_t from,
                        std::int64_t to, const Brokers& except = {});
-    Brokers struck_since(const ReplicaRef& replica_ref, std::uint64_t event) const;
-    bool was_struck_since_fetch(const ReplicaRef& replica_ref, const Replica& leader,
-                                std::int32_t follower) const;
+    Brokers fired_since(const ReplicaRef& replica_ref, std::uint64_t event) const;
+    bool was_affected_since_fetch(const ReplicaRef& replica_ref, const Replica& leader,
+                                  std::int32_t follower) const;
     bool has_new_replica(const ReplicaRef& replica_ref, const Replica& leader,
                          std::int32_t follower) const;
-    bool is_sent_after(const model::FollowerStateUpdated& fact, std::uint64_t event) const;
+    bool is_sent_after(const model::FollowerStateUpdated& payload, std::uint64_t event) const;
     static std::vector<WitnessStep> append_by_leader(const ReplicaRef& replica_ref,
                                                      std::int64_t offset);
     void check_elr(const PartitionShadow& partition, const LossOracle::PartitionState& before);

@@ -63,8 +63,8 @@ void EarlyExpiryChecker::on_use(const Uses& event) {
 /// Other offsets expire one by one, counted from their commit.
 /// Source: Kafka, OffsetExpirationConditionImpl (KIP-211).
 void EarlyExpiryChecker::on_offsets(const Uses& event) {
-    const auto commit_of = [](const auto& fact) {
-        return Key(fmt::format("{} {}", fact.group, fact.partition), kOfCommit);
+    const auto commit_of = [](const auto& payload) {
+        return Key(fmt::format("{} {}", payload.group, payload.partition), kOfCommit);
     };
     Times& own = last_[event.emitter->process];
     if (const auto* committed = event.as<model::OffsetCommitted>()) {
@@ -93,18 +93,19 @@ void EarlyExpiryChecker::on_offsets(const Uses& event) {
 /// A coordinator reads its clock for a change before it writes the change, but after it has written
 /// the previous change. The time of the previous change is therefore a safe lower limit.
 void EarlyExpiryChecker::on_transaction(const sim::Event& event,
-                                        const model::TransactionStateChanged& fact) {
+                                        const model::TransactionStateChanged& payload) {
     const auto key_in = [&](std::string_view state) {
-        return Key(fmt::format("{} {} {}", fact.transactional_id, fact.producer_epoch, state),
-                   fact.producer_id);
+        return Key(fmt::format("{} {} {}", payload.transactional_id, payload.producer_epoch, state),
+                   payload.producer_id);
     };
-    const std::int64_t previous_ms = std::exchange(
-        last_[event.emitter->process][Key(fact.transactional_id, kOfLastChange)], wall_ms(event));
-    if (fact.to == "Dead") {
-        check(event, {fmt::format("transactional id {}", fact.transactional_id)},
-              last_use(event, key_in(fact.from)), &NodeTimeouts::transactional_id_expiration);
-    } else if (fact.to == "Empty" || fact.to.starts_with("Complete")) {
-        note(event, key_in(fact.to), previous_ms);
+    const std::int64_t previous_ms =
+        std::exchange(last_[event.emitter->process][Key(payload.transactional_id, kOfLastChange)],
+                      wall_ms(event));
+    if (payload.to == "Dead") {
+        check(event, {fmt::format("transactional id {}", payload.transactional_id)},
+              last_use(event, key_in(payload.from)), &NodeTimeouts::transactional_id_expiration);
+    } else if (payload.to == "Empty" || payload.to.starts_with("Complete")) {
+        note(event, key_in(payload.to), previous_ms);
     }
 }
 

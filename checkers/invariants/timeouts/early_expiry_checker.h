@@ -12,7 +12,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -57,7 +57,7 @@ private:
     void note(const sim::Event& event, const Key& key, std::int64_t used_ms);
     std::optional<std::int64_t> last_use(const sim::Event& event, const Key& key);
     void on_offsets(const Uses& event);
-    void on_transaction(const sim::Event& event, const model::TransactionStateChanged& fact);
+    void on_transaction(const sim::Event& event, const model::TransactionStateChanged& payload);
     void check(const sim::Event& event, ViolationAbout about, std::optional<std::int64_t> used_ms,
                sim::Duration NodeTimeouts::* timeout);
 

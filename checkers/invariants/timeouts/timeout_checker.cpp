@@ -49,7 +49,7 @@ TimeoutChecker::Duties* TimeoutChecker::duties_of(const sim::Event& event) {
     return process.timeouts ? &process.duties : nullptr;
 }
 
-void TimeoutChecker::on_world(const HostFacts& event) {
+void TimeoutChecker::on_world(const HostEvents& event) {
     if (const auto* started = event.as<sim::ProcessStarted>(); started && event.emitter && setup_) {
         const auto node =
             std::ranges::find(setup_->nodes, trace_.name(event.emitter->process), &NodeSetup::name);
@@ -58,7 +58,7 @@ void TimeoutChecker::on_world(const HostFacts& event) {
                              .host = started->host};
     } else if (event.as<sim::ProcessResumed>() && event.emitter) {
         process_of(event).resumed_at = event.at;
-    } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
+    } else if (const auto* fault = event.as<sim::DiskFaultFired>()) {
         // The checker skips a node after a disk fault. The trace does not say when a slow operation
         // ends, or which other operations wait for it.
         for (Process& each : processes_) each.duties.has_disk_fault |= each.host == fault->host;
@@ -147,7 +147,7 @@ void TimeoutChecker::violate(Invariant invariant, std::string about, std::string
                     {{timer.start.event, std::string(start)}});
 }
 
-void TimeoutChecker::on_cluster(const ClusterFacts& event) {
+void TimeoutChecker::on_cluster(const ClusterEvents& event) {
     Duties* duties = duties_of(event);
     if (!duties) return;
     const auto* appended = event.as<BatchAppended>();
@@ -158,45 +158,45 @@ void TimeoutChecker::on_cluster(const ClusterFacts& event) {
 
 // --- Lagging followers ---------------------------------------------------------------------
 
-void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
+void TimeoutChecker::on_leader(const ClusterEvents& event, Duties& duties) {
     const Start now{event.at, event.id};
-    const auto set_isr = [&](Leadership& leadership, const auto& fact) {
+    const auto set_isr = [&](Leadership& leadership, const auto& payload) {
         leadership.isr_since = now.at;
         for (auto& [id, follower] : leadership.followers) {
-            follower.is_in_isr = sim::contains(fact.isr, BrokerId(id));
+            follower.is_in_isr = sim::contains(payload.isr, BrokerId(id));
         }
     };
-    with_partition<BecameLeader>(shadows_, event, [&](const auto& fact, const auto& partition) {
-        Leadership leadership{.partition = &partition, .log_end = fact.start_offset.value()};
+    with_partition<BecameLeader>(shadows_, event, [&](const auto& payload, const auto& partition) {
+        Leadership leadership{.partition = &partition, .log_end = payload.start_offset.value()};
         // A follower counts as lagging until its first fetch, even if it has all records.
-        for (const BrokerId id : fact.isr) {
-            if (id != fact.broker) leadership.followers[id.value()].behind = now;
+        for (const BrokerId id : payload.isr) {
+            if (id != payload.broker) leadership.followers[id.value()].behind = now;
         }
-        set_isr(leadership, fact);
+        set_isr(leadership, payload);
         duties.leaderships.insert_or_assign(partition.number, std::move(leadership));
         duties.may_lag.insert(partition.number);
     });
     with_partition<BatchAppended, FollowerStateUpdated, IsrChangeProposed, IsrCommitted,
                    IsrChangeReverted, BecameFollower, ReplicaStopped>(
-        shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
+        shadows_, event, [&]<class F>(const F& payload, const PartitionShadow& partition) {
             const auto found = duties.leaderships.find(partition.number);
             if (found == duties.leaderships.end()) return;
             Leadership& leadership = found->second;
             duties.may_lag.insert(partition.number);
             if constexpr (std::is_same_v<F, BatchAppended>) {
-                leadership.log_end = fact.end;
+                leadership.log_end = payload.end;
                 for (auto& [id, follower] : leadership.followers) {
-                    if (!follower.behind) follower = {follower.is_in_isr, now, fact.end};
+                    if (!follower.behind) follower = {follower.is_in_isr, now, payload.end};
                 }
             } else if constexpr (std::is_same_v<F, FollowerStateUpdated>) {
-                Follower& follower = leadership.followers[fact.follower.value()];
-                if (follower.behind && fact.end_offset.value() < follower.needs) return;
+                Follower& follower = leadership.followers[payload.follower.value()];
+                if (follower.behind && payload.end_offset.value() < follower.needs) return;
                 follower = {follower.is_in_isr, now, leadership.log_end};
-                if (fact.end_offset.value() >= leadership.log_end) follower.behind.reset();
+                if (payload.end_offset.value() >= leadership.log_end) follower.behind.reset();
             } else if constexpr (std::is_same_v<F, IsrChangeProposed>) {
                 leadership.isr_since.reset();
-            } else if constexpr (requires { fact.isr; }) {
-                set_isr(leadership, fact);
+            } else if constexpr (requires { payload.isr; }) {
+                set_isr(leadership, payload);
             } else {
                 duties.leaderships.erase(found);
             }
@@ -234,7 +234,7 @@ void TimeoutChecker::check_followers(Process& node) {
 
 // --- Silent brokers ------------------------------------------------------------------------
 
-void TimeoutChecker::on_controller(const ClusterFacts& event, Duties& duties) {
+void TimeoutChecker::on_controller(const ClusterEvents& event, Duties& duties) {
     const Start now{event.at, event.id};
     if (const auto* activated = event.as<ControllerActivated>()) {
         // Ignore a controller that has already been replaced, because it does not know which
@@ -285,7 +285,7 @@ void TimeoutChecker::check_brokers(Process& node) {
     });
 }
 
-void TimeoutChecker::on_coordinator(const CoordinatorFacts& event) {
+void TimeoutChecker::on_coordinator(const CoordinatorEvents& event) {
     offsets_topic_.on_event(event);
     transactions_topic_.on_event(event);
     if (const auto* changed = event.as<ConfigChanged>()) {
@@ -308,10 +308,10 @@ void TimeoutChecker::on_coordinator(const CoordinatorFacts& event) {
 
 // --- Silent members ------------------------------------------------------------------------
 
-void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
+void TimeoutChecker::on_group(const CoordinatorEvents& event, Duties& duties) {
     const Start now{event.at, event.id};
-    const auto members_in = [&](const auto& fact) -> auto& {
-        return state_in(duties.groups, fact.group, offsets_topic_).members;
+    const auto members_in = [&](const auto& payload) -> auto& {
+        return state_in(duties.groups, payload.group, offsets_topic_).members;
     };
     if (const auto* changed = event.as<GroupStateChanged>()) {
         Group& group = state_in(duties.groups, changed->group, offsets_topic_);
@@ -373,7 +373,7 @@ void TimeoutChecker::check_members(Process& node) {
 /// Tracks the open transactions of a coordinator. A state change takes effect in the coordinator
 /// only if the change is written successfully. The checker ignores a transaction that another
 /// coordinator started, because the transaction's start time comes from a different clock.
-void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& duties) {
+void TimeoutChecker::on_transaction(const CoordinatorEvents& event, Duties& duties) {
     constexpr std::int64_t kLastProducerEpoch = 32766;
     if (const auto* changed = event.as<TransactionStateChanged>()) {
         Transaction& transaction =
@@ -395,9 +395,9 @@ void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& dutie
     }
     if (duties.transactions.empty()) return;
     with_partition<ProduceCommitted, ProduceFailed>(
-        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
+        shadows_, event, [&](const auto& payload, const PartitionShadow& partition) {
             for (auto& [id, transaction] : duties.transactions) {
-                if (!transaction.pending || fact.first_offset != Offset(*transaction.pending) ||
+                if (!transaction.pending || payload.first_offset != Offset(*transaction.pending) ||
                     transaction.partition != partition.label) {
                     continue;
                 }

@@ -15,7 +15,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -31,15 +31,15 @@ namespace assize::checkers {
 /// Source: docs/kafka/invariants.md#timeouts.
 class TimeoutChecker {
 public:
-    using HostFacts = EventOf<sim::ProcessStarted, sim::ProcessResumed, sim::DiskFaultStruck,
-                              sim::WallClockJumped, sim::WallDriftChanged>;
-    using ClusterFacts =
+    using HostEvents = EventOf<sim::ProcessStarted, sim::ProcessResumed, sim::DiskFaultFired,
+                               sim::WallClockJumped, sim::WallDriftChanged>;
+    using ClusterEvents =
         EventOf<model::BatchAppended, model::FollowerStateUpdated, model::BecameLeader,
                 model::BecameFollower, model::ReplicaStopped, model::IsrChangeProposed,
                 model::IsrCommitted, model::IsrChangeReverted, model::ControllerActivated,
                 model::ControllerResigned, model::KraftStateChanged, model::BrokerFencingChanged,
                 model::BrokerRegistrationAccepted, model::BrokerUnregistered>;
-    using CoordinatorFacts =
+    using CoordinatorEvents =
         EventOf<model::ProduceCommitted, model::ProduceFailed, model::TransactionStateChanged,
                 model::TransactionCoordinatorUnloaded, model::GroupStateChanged,
                 model::GroupMemberAdded, model::MemberAssigned, model::GroupMemberRemoved,
@@ -65,11 +65,11 @@ public:
     /// Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup) { setup_ = &setup; }
 
-    void on_world(const HostFacts& event);
+    void on_world(const HostEvents& event);
     void on_message(const EventOf<model::MessageReceived>& event);
     void on_delay(const EventOf<model::WorkDelayed, model::WorkResumed>& event);
-    void on_cluster(const ClusterFacts& event);
-    void on_coordinator(const CoordinatorFacts& event);
+    void on_cluster(const ClusterEvents& event);
+    void on_coordinator(const CoordinatorEvents& event);
 
 private:
     /// The event that started a timeout.
@@ -163,10 +163,10 @@ private:
     void violate(Invariant invariant, std::string about, std::string_view action,
                  const Timer& timer, std::string_view start);
 
-    void on_leader(const ClusterFacts& event, Duties& duties);
-    void on_controller(const ClusterFacts& event, Duties& duties);
-    void on_group(const CoordinatorFacts& event, Duties& duties);
-    void on_transaction(const CoordinatorFacts& event, Duties& duties);
+    void on_leader(const ClusterEvents& event, Duties& duties);
+    void on_controller(const ClusterEvents& event, Duties& duties);
+    void on_group(const CoordinatorEvents& event, Duties& duties);
+    void on_transaction(const CoordinatorEvents& event, Duties& duties);
     void on_request(std::string_view api, sim::HostId peer, Duties& duties, Start now);
     void check_followers(Process& node);
     void check_brokers(Process& node);

@@ -13,16 +13,16 @@ using namespace model;
 
 namespace {
 
-bool writes_in_transaction(const BatchAppended& fact) {
-    return fact.transactional && !fact.control && fact.producer_id;
+bool writes_in_transaction(const BatchAppended& event) {
+    return event.transactional && !event.control && event.producer_id;
 }
 
 /// Returns true if the batch comes from a leader that has been replaced. Such a leader may have
 /// verified a transaction earlier, and may still append its records after the transaction has
 /// ended. These records cannot be committed, and the broker will truncate them.
-bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
+bool is_from_replaced_leader(const BatchAppended& event, const PartitionShadow& partition) {
     const auto has_later = [&](const auto& by_epoch) {
-        return by_epoch.upper_bound(LeaderEpoch(fact.leader_epoch)) != by_epoch.end();
+        return by_epoch.upper_bound(LeaderEpoch(event.leader_epoch)) != by_epoch.end();
     };
     return has_later(partition.epochs) || has_later(partition.leaders);
 }
@@ -34,8 +34,8 @@ void OpenTransactionChecker::on_event(const Events& event) {
     if (appended ? !writes_in_transaction(*appended) && before_cut_.empty() : !has_any()) return;
     with_partition<BatchAppended, TxnMarkerAppended, LastStableOffsetChanged, LogCleaned,
                    LogTruncated, LogTruncationFlushed, LogLoaded, LogCreated, LogRestarted>(
-        shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaLocation(partition, BrokerId(fact.broker)));
+        shadows_, event, [&](const auto& payload, PartitionShadow& partition) {
+            on(payload, ReplicaLocation(partition, BrokerId(payload.broker)));
         });
 }
 
@@ -61,12 +61,12 @@ void OpenTransactionChecker::forget_committed(Transactions& transactions,
                   [&](const InLog& each) { return !each.is_open() && each.marker < committed; });
 }
 
-void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation& replica_ref) {
+void OpenTransactionChecker::on(const BatchAppended& event, const ReplicaLocation& replica_ref) {
     before_cut_.erase(replica_ref.key);
-    if (!writes_in_transaction(fact)) return;
+    if (!writes_in_transaction(event)) return;
     Transactions& transactions = logs_[replica_ref.key];
-    const std::int64_t epoch = fact.producer_epoch.value_or(0);
-    InLog* const open = find_open(transactions, *fact.producer_id);
+    const std::int64_t epoch = event.producer_epoch.value_or(0);
+    InLog* const open = find_open(transactions, *event.producer_id);
     if (open && !open->may_be_gone) {
         open->last_epoch = epoch;
         return;
@@ -77,64 +77,65 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
     const bool may_continue = open != nullptr;
     if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
     forget_committed(transactions, replica_ref);
-    transactions.push_back({.producer_id = *fact.producer_id,
-                            .first = fact.base,
+    transactions.push_back({.producer_id = *event.producer_id,
+                            .first = event.base,
                             .last_epoch = epoch,
                             .marker = kNoMarker,
                             .began = violations_.event()});
-    if (may_continue || fact.origin == AppendedBy::kReplication) return;
-    if (is_of_replaced_leader(fact, replica_ref.partition)) return;
-    const auto wrong = coordinators_.why_not_open(*fact.producer_id, replica_ref.partition.label);
+    if (may_continue || event.origin == AppendedBy::kReplication) return;
+    if (is_from_replaced_leader(event, replica_ref.partition)) return;
+    const auto wrong = coordinators_.why_not_open(*event.producer_id, replica_ref.partition.label);
     if (!wrong) return;
     violations_.add(Invariant::kOpenTransactionIsKnown,
-                    {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
+                    {.text = fmt::format("{}@{}", replica_ref.partition.label, event.base),
                      .partition = replica_ref.partition.label,
-                     .producer_id = *fact.producer_id},
+                     .producer_id = *event.producer_id},
                     fmt::format("a transaction of producer id {} (epoch {}) "
                                 "that includes the partition",
-                                *fact.producer_id, epoch),
+                                *event.producer_id, epoch),
                     *wrong, {},
-                    {{coordinators_.last_change(*fact.producer_id),
+                    {{coordinators_.last_change(*event.producer_id),
                       std::string(kBatchIsLateFromHere), StepKind::kBatchIsLateFromHere}});
 }
 
-void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {
+void OpenTransactionChecker::on(const TxnMarkerAppended& event,
+                                const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
-    InLog* open = find_open(log->second, fact.producer_id);
+    InLog* open = find_open(log->second, event.producer_id);
     if (!open) return;
-    open->marker = fact.base;
-    const bool is_late = fact.producer_epoch <= open->last_epoch;
-    if (!is_late || !coordinators_.has_own_epoch(fact.producer_id, fact.producer_epoch)) return;
+    open->marker = event.base;
+    const bool is_late = event.producer_epoch <= open->last_epoch;
+    if (!is_late || !coordinators_.has_own_epoch(event.producer_id, event.producer_epoch)) return;
     violations_.add(Invariant::kMarkerHasLaterEpoch,
-                    {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
+                    {.text = fmt::format("{}@{}", replica_ref.partition.label, event.base),
                      .partition = replica_ref.partition.label,
-                     .producer_id = fact.producer_id},
+                     .producer_id = event.producer_id},
                     fmt::format("an epoch above {}, which the records have", open->last_epoch),
-                    fmt::format("epoch {}", fact.producer_epoch), {open->began});
+                    fmt::format("epoch {}", event.producer_epoch), {open->began});
 }
 
-void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
+void OpenTransactionChecker::on(const LastStableOffsetChanged& event,
                                 const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     for (InLog& each : log->second) {
-        if (!each.is_open() && each.marker < fact.high_watermark) each.is_stable = true;
+        if (!each.is_open() && each.marker < event.high_watermark) each.is_stable = true;
     }
     const auto unstable = std::ranges::find_if(
         log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
-    const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
-    const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
+    const bool is_begun = unstable != log->second.end() && unstable->first < event.high_watermark;
+    const std::int64_t most = is_begun ? unstable->first : event.high_watermark;
     const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start.value() : 0;
-    if (fact.last_stable_offset <= std::max(most, log_start)) return;
+    if (event.last_stable_offset <= std::max(most, log_start)) return;
     violations_.add(
         Invariant::kValidLastStableOffset,
         {.text = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker.value()),
          .partition = replica_ref.partition.label,
          .producer_id = is_begun ? unstable->producer_id : -1},
         fmt::format("a last stable offset of {} at most", most),
-        fmt::format("{}, with the high watermark at {}", fact.last_stable_offset,
-                    fact.high_watermark),
+        fmt::format("{}, with the high watermark at {}", event.last_stable_offset,
+                    event.high_watermark),
         {is_begun ? unstable->began : sim::EventId(0)});
 }
 
@@ -142,10 +143,10 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
 /// log. This is safe. If a transaction started below the position and is still open, it was also
 /// open at the time of the lookup.
 void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& event) {
-    const auto& fact = *event.as<ConsumerPositionSet>();
-    if (!setup_ || !event.emitter || fact.reason != PositionReason::kReset) return;
+    const auto& payload = *event.as<ConsumerPositionSet>();
+    if (!setup_ || !event.emitter || payload.reason != PositionReason::kReset) return;
     const ConsumerSetup* consumer = setup_->consumer(trace_->name(event.emitter->process));
-    const auto partitions = shadows_.with_label(fact.partition);
+    const auto partitions = shadows_.with_label(payload.partition);
     // Check only read_committed consumers. Also skip the check if several topics have had this
     // name, because the offset may then belong to an earlier topic.
     if (!consumer || !consumer->reads_committed || partitions.size() != 1) return;
@@ -156,19 +157,20 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     // Skip the check if the position may be the log start offset of some replica. A log start
     // offset is allowed to be inside a transaction, and any replica may have sent the response.
     const auto has_deleted = [&](const auto& replica) {
-        return replica.second.log_start >= fact.position_after;
+        return replica.second.log_start >= payload.position_after;
     };
     if (log == logs_.end() || std::ranges::any_of(partition.replicas, has_deleted)) return;
     for (const InLog& each : log->second) {
         if (!each.is_open() || each.may_be_gone) continue;
-        if (each.first >= fact.position_after.value()) continue;
-        violations_.add(Invariant::kValidLastStableOffset,
-                        {.text = fmt::format("{} at {}", partition.label, consumer->name),
-                         .partition = partition.label,
-                         .producer_id = each.producer_id},
-                        fmt::format("a last stable offset of {} at most", each.first),
-                        fmt::format("a position that is reset to {}", fact.position_after.value()),
-                        {each.began});
+        if (each.first >= payload.position_after.value()) continue;
+        violations_.add(
+            Invariant::kValidLastStableOffset,
+            {.text = fmt::format("{} at {}", partition.label, consumer->name),
+             .partition = partition.label,
+             .producer_id = each.producer_id},
+            fmt::format("a last stable offset of {} at most", each.first),
+            fmt::format("a position that is reset to {}", payload.position_after.value()),
+            {each.began});
     }
 }
 
@@ -205,21 +207,21 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
     }
 }
 
-void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation& replica_ref) {
+void OpenTransactionChecker::on(const LogTruncated& event, const ReplicaLocation& replica_ref) {
     if (const auto* log = sim::lookup(logs_, replica_ref.key)) before_cut_[replica_ref.key] = *log;
     // A truncation in the middle of a batch removes the whole batch.
     const ReplicaShadow* replica = replica_ref.replica;
-    cut(replica_ref, replica ? replica->end_of_records_below(Offset(fact.to)).value() : fact.to);
+    cut(replica_ref, replica ? replica->end_of_records_below(Offset(event.to)).value() : event.to);
 }
 
 void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaLocation& replica_ref) {
     before_cut_.erase(replica_ref.key);
 }
 
-void OpenTransactionChecker::on(const LogLoaded& fact, const ReplicaLocation& replica_ref) {
+void OpenTransactionChecker::on(const LogLoaded& event, const ReplicaLocation& replica_ref) {
     if (auto before = before_cut_.extract(replica_ref.key))
         logs_[replica_ref.key] = std::move(before.mapped());
-    cut(replica_ref, fact.log_end);
+    cut(replica_ref, event.log_end);
 }
 
 void OpenTransactionChecker::on(const LogCreated&, const ReplicaLocation& replica_ref) {

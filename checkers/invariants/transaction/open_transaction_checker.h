@@ -11,7 +11,7 @@
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -77,15 +77,15 @@ private:
     static constexpr std::int64_t kNoMarker = -1;
     static constexpr std::int64_t kNoEpoch = -1;
 
-    void on(const model::BatchAppended& fact, const ReplicaLocation& replica_ref);
-    void on(const model::TxnMarkerAppended& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LastStableOffsetChanged& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogCleaned& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogTruncated& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogTruncationFlushed& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogLoaded& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogCreated& fact, const ReplicaLocation& replica_ref);
-    void on(const model::LogRestarted& fact, const ReplicaLocation& replica_ref);
+    void on(const model::BatchAppended& event, const ReplicaLocation& replica_ref);
+    void on(const model::TxnMarkerAppended& event, const ReplicaLocation& replica_ref);
+    void on(const model::LastStableOffsetChanged& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogCleaned& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogTruncated& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogTruncationFlushed& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogLoaded& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogCreated& event, const ReplicaLocation& replica_ref);
+    void on(const model::LogRestarted& event, const ReplicaLocation& replica_ref);
 
     static void forget_committed(Transactions& transactions, const ReplicaLocation& replica_ref);
     void cut(const ReplicaLocation& replica_ref, std::int64_t end);

@@ -86,20 +86,20 @@ void TransactionChecker::on_event(const Events& event) {
 
 // --- Commits.
 
-void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& event) {
-    if (!deleted_topics_.empty() && !has_zookeeper_) note_new_partition(fact, event);
-    if (fact.reason != HighWatermarkReason::kLeader || known_.empty()) return;
+void TransactionChecker::on(const HighWatermarkMoved& payload, const sim::Event& event) {
+    if (!deleted_topics_.empty() && !has_zookeeper_) note_new_partition(payload, event);
+    if (payload.reason != HighWatermarkReason::kLeader || known_.empty()) return;
     const auto partition = partition_of(event);
     if (!partition) return;
     const std::uint32_t name = partition->value();
     if (committed_ends_.size() <= name) committed_ends_.resize(name + 1, -1);
     std::int64_t& end = committed_ends_[name];
     if (end < 0) names_.emplace(std::string(trace_.name(*partition)), name);
-    end = std::max(end, fact.to);
+    end = std::max(end, payload.to);
     std::erase_if(uncommitted_, [&](const MarkerCopy& copy) {
-        if (copy.partition != *partition || fact.to <= copy.at) return false;
+        if (copy.partition != *partition || payload.to <= copy.at) return false;
         const std::string label(trace_.name(*partition));
-        if (shadows_.log_of(label, BrokerId(fact.broker)).epoch_at(copy.at) != copy.leader_epoch)
+        if (shadows_.log_of(label, BrokerId(payload.broker)).epoch_at(copy.at) != copy.leader_epoch)
             return false;
         sim::EventId& committed = markers_[copy.producer_id][label].committed;
         committed = std::max(committed, copy.event);
@@ -109,19 +109,20 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
 
 /// Notes that a broker's metadata contains a partition of a topic that was deleted and created
 /// again. The event proves this if the broker leads or follows the partition.
-void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
+void TransactionChecker::note_new_partition(const HighWatermarkMoved& payload,
                                             const sim::Event& event) {
-    const bool leads = fact.reason == HighWatermarkReason::kLeader;
+    const bool leads = payload.reason == HighWatermarkReason::kLeader;
     const auto partition = partition_of(event);
-    if (!partition || !event.emitter || (!leads && fact.reason != HighWatermarkReason::kFollower))
+    if (!partition || !event.emitter ||
+        (!leads && payload.reason != HighWatermarkReason::kFollower))
         return;
     const std::string label(trace_.name(*partition));
     auto* topic = sim::lookup(deleted_topics_, topic_of(label));
-    if (!topic || fact.topic_id.empty() || topic->id != fact.topic_id) return;
+    if (!topic || payload.topic_id.empty() || topic->id != payload.topic_id) return;
     NewPartition& state = topic->partitions[label];
     state.known_since.try_emplace({event.emitter->process, event.emitter->incarnation.value()},
                                   event.id);
-    if (leads) state.committed_end = std::max(state.committed_end, fact.to);
+    if (leads) state.committed_end = std::max(state.committed_end, payload.to);
 }
 
 /// Returns the high watermark of a partition. The marker for `decision` must be below this offset.
@@ -156,14 +157,14 @@ bool TransactionChecker::has_committed_marker(std::int64_t producer_id, std::str
     return found != markers->second.end() && found->second.committed > since;
 }
 
-void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) {
+void TransactionChecker::on(const ProduceFailed& payload, const sim::Event& event) {
     const auto partition = partition_of(event);
-    if (!partition || !fact.first_offset || !fact.leader_epoch) return;
+    if (!partition || !payload.first_offset || !payload.leader_epoch) return;
     for (auto& [id, known] : known_) {
         if (known.log != trace_.name(*partition)) continue;
         for (Step& step : known.steps.present) {
-            if (step.written_at == fact.first_offset->value() &&
-                step.coordinator_epoch == fact.leader_epoch->value()) {
+            if (step.written_at == payload.first_offset->value() &&
+                step.coordinator_epoch == payload.leader_epoch->value()) {
                 step.has_failed = true;
             }
         }
@@ -173,59 +174,61 @@ void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) 
 // --- Coordinators.
 
 void TransactionChecker::on_loaded(const EventOf<TransactionCoordinatorLoaded>& event) {
-    const auto& fact = *event.as<TransactionCoordinatorLoaded>();
-    std::int32_t& epoch = loaded_epochs_[std::string(fact.partition)];
-    epoch = std::max(epoch, fact.coordinator_epoch);
+    const auto& payload = *event.as<TransactionCoordinatorLoaded>();
+    std::int32_t& epoch = loaded_epochs_[std::string(payload.partition)];
+    epoch = std::max(epoch, payload.coordinator_epoch);
     for (auto& [id, known] : known_) {
-        if (known.log != fact.partition || fact.coordinator_epoch < epoch) continue;
-        known.steps.on_loaded(shadows_.log_of_leader(known.log, LeaderEpoch(epoch)), fact.end);
+        if (known.log != payload.partition || payload.coordinator_epoch < epoch) continue;
+        known.steps.on_loaded(shadows_.log_of_leader(known.log, LeaderEpoch(epoch)), payload.end);
         known.loaded = event.id;
     }
 }
 
-void TransactionChecker::on(const TransactionCoordinatorLoaded& fact, const sim::Event& event) {
+void TransactionChecker::on(const TransactionCoordinatorLoaded& payload, const sim::Event& event) {
     if (!event.emitter) return;
-    const auto [found, is_new] = coordinators_.try_emplace(
-        {std::string(fact.partition), fact.coordinator_epoch}, event.emitter->process, event.id);
+    const auto [found, is_new] =
+        coordinators_.try_emplace({std::string(payload.partition), payload.coordinator_epoch},
+                                  event.emitter->process, event.id);
     if (is_new || found->second.first == event.emitter->process) return;
-    violations_.add(Invariant::kOneCoordinatorPerEpoch, about_partition(fact.partition),
+    violations_.add(Invariant::kOneCoordinatorPerEpoch, about_partition(payload.partition),
                     fmt::format("{} as the coordinator in leader epoch {}",
-                                trace_.name(found->second.first), fact.coordinator_epoch),
+                                trace_.name(found->second.first), payload.coordinator_epoch),
                     std::string(trace_.name(event.emitter->process)), {found->second.second});
 }
 
-void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Event& event) {
-    Known& known = known_[std::string(fact.transactional_id)];
+void TransactionChecker::on(const TransactionStateChanged& payload, const sim::Event& event) {
+    Known& known = known_[std::string(payload.transactional_id)];
     if (known.id.empty()) {
-        known.id = fact.transactional_id;
+        known.id = payload.transactional_id;
         known.log = topic_.partition_of(known.id);
     }
     // Use the leader epoch of the written record if it is higher than the reported coordinator
     // epoch. A re-elected broker writes in its new epoch before it has reloaded its coordinator
     // state.
     const std::int32_t epoch =
-        last_record_.base <= fact.written_at && fact.written_at < last_record_.end
-            ? std::max(fact.coordinator_epoch, last_record_.leader_epoch)
-            : fact.coordinator_epoch;
-    Step now{.state = std::string(fact.to),
-             .producer_id = fact.producer_id,
-             .producer_epoch = fact.producer_epoch,
-             .coordinator_epoch = epoch,
-             .decided_in = fact.coordinator_epoch,
-             .written_at = fact.written_at,
-             .partitions = names_in(fact.partitions),
-             .event = violations_.event(),
-             .is_timeout = fact.reason == kTransactionTimeoutReason && fact.to == "PrepareAbort"};
+        last_record_.base <= payload.written_at && payload.written_at < last_record_.end
+            ? std::max(payload.coordinator_epoch, last_record_.leader_epoch)
+            : payload.coordinator_epoch;
+    Step now{
+        .state = std::string(payload.to),
+        .producer_id = payload.producer_id,
+        .producer_epoch = payload.producer_epoch,
+        .coordinator_epoch = epoch,
+        .decided_in = payload.coordinator_epoch,
+        .written_at = payload.written_at,
+        .partitions = names_in(payload.partitions),
+        .event = violations_.event(),
+        .is_timeout = payload.reason == kTransactionTimeoutReason && payload.to == "PrepareAbort"};
     const auto loaded = loaded_epochs_.find(known.log);
     const bool is_replaced = loaded != loaded_epochs_.end() && epoch < loaded->second;
     if (now.is_prepared()) note_decision(known, now);
-    if (!is_replaced) check_step(known, now, fact.from, event);
+    if (!is_replaced) check_step(known, now, payload.from, event);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
     if (steps.size() >= kStepsKept) {
         // Drop an old state, but keep the state that this change starts from. While a coordinator
         // cannot commit its records, each new change starts from that same state.
         const auto is_origin = [&](const Step& each) {
-            return each.state == state_before(fact.from);
+            return each.state == state_before(payload.from);
         };
         const bool is_needed =
             is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
@@ -320,25 +323,25 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 /// must be committed before the markers are sent. There is an exception if a new coordinator finds
 /// the decision in the log that it loads. That coordinator sends the markers without waiting for
 /// the high watermark, even if it has already been replaced.
-void TransactionChecker::on(const TransactionMarkersSent& fact) {
-    const auto found = known_.find(fact.transactional_id);
+void TransactionChecker::on(const TransactionMarkersSent& event) {
+    const auto found = known_.find(event.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
     const Known& known = found->second;
     const Step& last = known.steps.present.back();
-    if (fact.coordinator_epoch < last.coordinator_epoch) return;
-    const bool is_of_replaced = fact.coordinator_epoch < loaded_epochs_[known.log];
-    const auto is_decision = [&](const Step& step) { return step.is_decision_of(fact); };
-    if (is_of_replaced && known.steps.find(is_decision).record) return;
+    if (event.coordinator_epoch < last.coordinator_epoch) return;
+    const bool is_from_replaced = event.coordinator_epoch < loaded_epochs_[known.log];
+    const auto is_decision = [&](const Step& step) { return step.is_decision_of(event); };
+    if (is_from_replaced && known.steps.find(is_decision).record) return;
     const ViolationAbout about = about_transaction(known.id, last.producer_id);
     if (!last.is_prepared()) {
         violations_.add(
             Invariant::kMarkersFollowDecision, about, "a decision before its markers",
-            fmt::format("{} while it is {}", decision_in_words(fact.commit), last.state),
+            fmt::format("{} while it is {}", decision_in_words(event.commit), last.state),
             {last.event});
-    } else if (fact.commit != (last.state == "PrepareCommit")) {
-        violations_.add(Invariant::kMarkersAgree, about, last.state, decision_in_words(fact.commit),
-                        {last.event});
-    } else if (fact.coordinator_epoch == last.decided_in &&
+    } else if (event.commit != (last.state == "PrepareCommit")) {
+        violations_.add(Invariant::kMarkersAgree, about, last.state,
+                        decision_in_words(event.commit), {last.event});
+    } else if (event.coordinator_epoch == last.decided_in &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
         violations_.add(Invariant::kMarkersFollowDecision, about,
                         fmt::format("a high watermark of {} above {}, where the decision is",
@@ -347,49 +350,50 @@ void TransactionChecker::on(const TransactionMarkersSent& fact) {
     }
 }
 
-void TransactionChecker::on(const BatchAppended& fact) {
-    if (!fact.control) {
-        if (fact.origin == AppendedBy::kCoordinator)
-            last_record_ = {fact.base, fact.end, fact.leader_epoch};
+void TransactionChecker::on(const BatchAppended& event) {
+    if (!event.control) {
+        if (event.origin == AppendedBy::kCoordinator)
+            last_record_ = {event.base, event.end, event.leader_epoch};
         return;
     }
     written_in_.reset();
-    if (fact.origin != AppendedBy::kReplication) written_in_ = fact.leader_epoch;
+    if (event.origin != AppendedBy::kReplication) written_in_ = event.leader_epoch;
 }
 
-void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& event) {
+void TransactionChecker::on(const TxnMarkerAppended& payload, const sim::Event& event) {
     const auto partition = partition_of(event);
-    if (!written_in_ || !partition || !ids_.contains(fact.producer_id)) return;
+    if (!written_in_ || !partition || !ids_.contains(payload.producer_id)) return;
     const std::string label(trace_.name(*partition));
     auto* topic = sim::lookup(deleted_topics_, topic_of(label));
-    if (topic && topic->id != fact.topic_id) topic->partitions[label].marker_in_old = event.id;
-    Marker& marker = markers_[fact.producer_id][label];
-    uncommitted_.push_back({*partition, fact.producer_id, fact.base, *written_in_, event.id});
-    if (marker.event > last_change(fact.producer_id) && *written_in_ < marker.leader_epoch) return;
-    marker = {fact.base, *written_in_, event.id, marker.committed};
+    if (topic && topic->id != payload.topic_id) topic->partitions[label].marker_in_old = event.id;
+    Marker& marker = markers_[payload.producer_id][label];
+    uncommitted_.push_back({*partition, payload.producer_id, payload.base, *written_in_, event.id});
+    if (marker.event > last_change(payload.producer_id) && *written_in_ < marker.leader_epoch)
+        return;
+    marker = {payload.base, *written_in_, event.id, marker.committed};
     // A marker without a coordinator epoch needs no decision by a coordinator. An administrator can
     // write such a marker to abort a hanging transaction.
-    if (fact.coordinator_epoch < 0) return;
-    const auto decisions = decisions_.find(fact.producer_id);
+    if (payload.coordinator_epoch < 0) return;
+    const auto decisions = decisions_.find(payload.producer_id);
     const Decision* other = nullptr;
     if (decisions != decisions_.end()) {
         // The search runs backwards, because a marker nearly always belongs to the latest decision.
         for (auto each = decisions->second.rbegin(); each != decisions->second.rend(); ++each) {
-            if (each->epoch != fact.producer_epoch) continue;
-            if (each->commit == fact.commit) return;
+            if (each->epoch != payload.producer_epoch) continue;
+            if (each->commit == payload.commit) return;
             if (!other) other = &*each;
         }
     }
-    const ViolationAbout about{fmt::format("{}@{} (producer id {}, epoch {})", label, fact.base,
-                                           fact.producer_id, fact.producer_epoch),
-                               label, fact.producer_id};
+    const ViolationAbout about{fmt::format("{}@{} (producer id {}, epoch {})", label, payload.base,
+                                           payload.producer_id, payload.producer_epoch),
+                               label, payload.producer_id};
     if (other) {
         violations_.add(Invariant::kMarkersAgree, about, decision_in_words(other->commit),
-                        decision_in_words(fact.commit), {other->event});
+                        decision_in_words(payload.commit), {other->event});
     } else {
         violations_.add(Invariant::kMarkersFollowDecision, about,
                         "a decision of its coordinator before",
-                        decision_in_words(fact.commit) + " without one");
+                        decision_in_words(payload.commit) + " without one");
     }
 }
 

@@ -14,7 +14,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/coordinator_records.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -148,19 +148,19 @@ private:
         std::map<std::string, NewPartition, std::less<>> partitions = {};
     };
 
-    void on(const model::TransactionStateChanged& fact, const sim::Event& event);
-    void on(const model::TransactionCoordinatorLoaded& fact, const sim::Event& event);
-    void on(const model::TransactionMarkersSent& fact);
-    void on(const model::ProduceFailed& fact, const sim::Event& event);
-    void on(const model::BatchAppended& fact);
-    void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
-    void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
+    void on(const model::TransactionStateChanged& payload, const sim::Event& event);
+    void on(const model::TransactionCoordinatorLoaded& payload, const sim::Event& event);
+    void on(const model::TransactionMarkersSent& event);
+    void on(const model::ProduceFailed& payload, const sim::Event& event);
+    void on(const model::BatchAppended& event);
+    void on(const model::TxnMarkerAppended& payload, const sim::Event& event);
+    void on(const model::HighWatermarkMoved& payload, const sim::Event& event);
 
     void note_decision(const Known& known, const Step& now);
     void check_step(const Known& known, const Step& now, std::string_view from,
                     const sim::Event& event);
     void check_complete(const Known& known, const Step& decision, const sim::Event& event);
-    void note_new_partition(const model::HighWatermarkMoved& fact, const sim::Event& event);
+    void note_new_partition(const model::HighWatermarkMoved& payload, const sim::Event& event);
     std::int64_t end_for_marker(const std::string& partition, const Step& decision,
                                 const sim::Event& completion) const;
 

@@ -94,70 +94,70 @@ void ControlChecker::on_replica(const Events& event, Broker& broker) {
     }
 }
 
-void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
-    broker.active_in = fact.epoch;
-    const auto election = znodes_.elections().find(fact.epoch);
+void ControlChecker::on(const ControllerActivated& event, Broker& broker) {
+    broker.active_in = event.epoch;
+    const auto election = znodes_.elections().find(event.epoch);
     const bool is_known = election != znodes_.elections().end();
-    if (is_known && election->second.broker == fact.controller) return;
+    if (is_known && election->second.broker == event.controller) return;
     violations_.add(Invariant::kOneControllerPerEpoch,
-                    {fmt::format("controller epoch {}", fact.epoch)},
+                    {fmt::format("controller epoch {}", event.epoch)},
                     is_known ? fmt::format("broker {}", election->second.broker)
                              : "no controller before an election",
-                    fmt::format("broker {} is active", fact.controller),
+                    fmt::format("broker {} is active", event.controller),
                     {is_known ? election->second.won_at : sim::EventId(0)});
 }
 
 /// Checks that the broker epoch is the czxid of the broker's znode. The znode may already be gone,
 /// because the session can end before the broker receives the response.
-void ControlChecker::on(const BrokerZnodeCreated& fact, Broker& broker) {
-    const auto znode = znodes_.registrations().find(fact.broker);
-    if (znode != znodes_.registrations().end() && znode->second != fact.broker_epoch) {
+void ControlChecker::on(const BrokerZnodeCreated& event, Broker& broker) {
+    const auto znode = znodes_.registrations().find(event.broker);
+    if (znode != znodes_.registrations().end() && znode->second != event.broker_epoch) {
         violations_.add(Invariant::kEphemeralsFollowSessions,
-                        {fmt::format("broker {}", fact.broker)},
+                        {fmt::format("broker {}", event.broker)},
                         fmt::format("the czxid of its znode, {}", znode->second),
-                        fmt::format("the broker epoch {}", fact.broker_epoch));
+                        fmt::format("the broker epoch {}", event.broker_epoch));
     }
-    broker.epoch = fact.broker_epoch;
+    broker.epoch = event.broker_epoch;
     broker.registered_at = violations_.event();
 }
 
-void ControlChecker::on(const ControlRequestHandled& fact, Broker& broker) {
-    if (fact.error != "NONE") return;
+void ControlChecker::on(const ControlRequestHandled& event, Broker& broker) {
+    if (event.error != "NONE") return;
     const auto check = [&](std::string_view what, std::int64_t epoch, std::int64_t known,
                            sim::EventId since) {
         if (epoch >= known) return;
-        violations_.add(Invariant::kStaleRequestsRejected, {fmt::format("broker {}", fact.broker)},
+        violations_.add(Invariant::kStaleRequestsRejected, {fmt::format("broker {}", event.broker)},
                         fmt::format("no request below {} epoch {}", what, known),
                         fmt::format("it applies {} of broker {} with {} epoch {}",
-                                    to_string(fact.kind), fact.controller, what, epoch),
+                                    to_string(event.kind), event.controller, what, epoch),
                         {since});
     };
-    check("controller", fact.controller_epoch, broker.controller_epoch, broker.obeyed_at);
-    check("broker", fact.broker_epoch, broker.epoch, broker.registered_at);
-    if (fact.controller_epoch <= broker.controller_epoch) return;
-    broker.controller_epoch = fact.controller_epoch;
+    check("controller", event.controller_epoch, broker.controller_epoch, broker.obeyed_at);
+    check("broker", event.broker_epoch, broker.epoch, broker.registered_at);
+    if (event.controller_epoch <= broker.controller_epoch) return;
+    broker.controller_epoch = event.controller_epoch;
     broker.obeyed_at = violations_.event();
 }
 
-void ControlChecker::on(const LeaderAndIsrSent& fact) {
-    const KafkaZnodes::Partition* partition = znodes_.find(fact.topic, fact.partition);
+void ControlChecker::on(const LeaderAndIsrSent& event) {
+    const KafkaZnodes::Partition* partition = znodes_.find(event.topic, event.partition);
     // Skip the check if a replaced controller sends the state of a topic that its successor has
     // deleted.
-    const bool is_replaced = znodes_.elections().contains(fact.controller_epoch + 1);
-    if (is_replaced && (!partition || partition->topic_id != fact.topic_id)) return;
-    const auto version = static_cast<std::size_t>(fact.partition_epoch);
+    const bool is_replaced = znodes_.elections().contains(event.controller_epoch + 1);
+    if (is_replaced && (!partition || partition->topic_id != event.topic_id)) return;
+    const auto version = static_cast<std::size_t>(event.partition_epoch);
     const KafkaZnodes::State* state =
         partition && version < partition->states.size() ? &partition->states[version] : nullptr;
     const auto text = [](const auto& of) {
         return fmt::format("leader {} in epoch {}, ISR {}", of.leader.value_or(-1), of.leader_epoch,
                            broker_lists::list(of.isr));
     };
-    if (state && state->leader == fact.leader && state->leader_epoch == fact.leader_epoch &&
-        std::ranges::is_permutation(state->isr, fact.isr))
+    if (state && state->leader == event.leader && state->leader_epoch == event.leader_epoch &&
+        std::ranges::is_permutation(state->isr, event.isr))
         return;
-    violations_.add(Invariant::kSentStateIsCommitted, about_partition(label_in(fact)),
+    violations_.add(Invariant::kSentStateIsCommitted, about_partition(label_in(event)),
                     state ? text(*state) : "a version that is committed",
-                    fmt::format("version {}: {}", fact.partition_epoch, text(fact)),
+                    fmt::format("version {}: {}", event.partition_epoch, text(event)),
                     {state ? state->written_at : sim::EventId(0)});
 }
 

@@ -10,8 +10,8 @@
 #include "checkers/core/violation.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/kafka_znodes.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 
@@ -70,10 +70,10 @@ private:
 
     void on_process(const Events& event, Broker& broker);
     void on_replica(const Events& event, Broker& broker);
-    void on(const model::ControllerActivated& fact, Broker& broker);
-    void on(const model::BrokerZnodeCreated& fact, Broker& broker);
-    void on(const model::ControlRequestHandled& fact, Broker& broker);
-    void on(const model::LeaderAndIsrSent& fact);
+    void on(const model::ControllerActivated& event, Broker& broker);
+    void on(const model::BrokerZnodeCreated& event, Broker& broker);
+    void on(const model::ControlRequestHandled& event, Broker& broker);
+    void on(const model::LeaderAndIsrSent& event);
     void add_disagreements(const std::string& name, const Broker& broker,
                            std::vector<Disagreement>& all) const;
 

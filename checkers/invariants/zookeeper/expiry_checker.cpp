@@ -44,14 +44,14 @@ void ExpiryChecker::on_event(const Events& event) {
     }
 }
 
-void ExpiryChecker::on(const ZkSessionExpired& fact) {
-    const auto contact = contacts_[fact.server].extract(fact.session);
-    const auto session = sessions_.find(fact.session);
-    if (fact.forced || session == sessions_.end()) return;
+void ExpiryChecker::on(const ZkSessionExpired& event) {
+    const auto contact = contacts_[event.server].extract(event.session);
+    const auto session = sessions_.find(event.session);
+    if (event.forced || session == sessions_.end()) return;
     const sim::Duration silence =
-        contact ? fact.clock_ns - contact.mapped().clock : sim::Duration::zero();
+        contact ? event.clock_ns - contact.mapped().clock : sim::Duration::zero();
     if (silence >= session->second.timeout) return;
-    violations_.add(Invariant::kNoEarlySessionExpiry, {fmt::format("session {:#x}", fact.session)},
+    violations_.add(Invariant::kNoEarlySessionExpiry, {fmt::format("session {:#x}", event.session)},
                     "no expiry within " + session_time_text(session->second.timeout),
                     contact ? "one after " + session_time_text(silence)
                             : "one by a leader that never gave it its timeout",
@@ -60,13 +60,13 @@ void ExpiryChecker::on(const ZkSessionExpired& fact) {
 
 /// Reports sessions that should have expired. The leader gets two extra ticks. The first tick is
 /// needed because ZooKeeper rounds a deadline up to a tick, and the second tick is a tolerance.
-void ExpiryChecker::check_overdue(const ZkSessionTouched& fact) {
-    const auto server = std::ranges::find(setup_.zookeepers, fact.server, &ZooKeeperSetup::id);
+void ExpiryChecker::check_overdue(const ZkSessionTouched& event) {
+    const auto server = std::ranges::find(setup_.zookeepers, event.server, &ZooKeeperSetup::id);
     if (server == setup_.zookeepers.end() || !server->keeps_time) return;
-    std::erase_if(contacts_[fact.server], [&](const auto& contact) {
+    std::erase_if(contacts_[event.server], [&](const auto& contact) {
         const auto session = sessions_.find(contact.first);
         if (session == sessions_.end() || session->second.is_ending) return false;
-        const sim::Duration silence = fact.clock_ns - contact.second.clock;
+        const sim::Duration silence = event.clock_ns - contact.second.clock;
         if (silence <= session->second.timeout + setup_.cluster.zookeeper_tick * 2) return false;
         violations_.add(Invariant::kSilentSessionExpires, {server->name},
                         fmt::format("the expiry of session {:#x} after {}", contact.first,

@@ -6,8 +6,8 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/violation.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 
@@ -36,8 +36,8 @@ private:
         bool is_ending = false;  // True if the client or a leader has asked to close the session.
     };
 
-    void on(const model::ZkSessionExpired& fact);
-    void check_overdue(const model::ZkSessionTouched& fact);
+    void on(const model::ZkSessionExpired& event);
+    void check_overdue(const model::ZkSessionTouched& event);
 
     const RunConfig& setup_;
     Violations& violations_;

@@ -77,18 +77,18 @@ bool KafkaZnodes::is_decision(const sim::Event& event) {
            event.as<BrokerRegistrationAccepted>() || event.as<BrokerFencingChanged>();
 }
 
-template <class Fact>
-void KafkaZnodes::pass_on(const sim::Event& now, const Fact& fact) {
+template <class Payload>
+void KafkaZnodes::pass_on(const sim::Event& now, const Payload& event) {
     const sim::About about{.changed = sim::Changed::kYes};
-    restate_({now.id, now.at, now.emitter, about, sim::kFactKind<Fact>, &fact});
+    restate_({now.id, now.at, now.emitter, about, sim::kEventKind<Payload>, &event});
 }
 
-template <class Fact>
-void KafkaZnodes::restate(const Write& write, Fact fact) {
-    fact.controller = controller_ ? controller_->broker : -1;
-    fact.epoch = epoch_;
-    fact.offset = write.transaction.fact.zxid;
-    pass_on(write.event, fact);
+template <class Payload>
+void KafkaZnodes::restate(const Write& write, Payload event) {
+    event.controller = controller_ ? controller_->broker : -1;
+    event.epoch = epoch_;
+    event.offset = write.transaction.payload.zxid;
+    pass_on(write.event, event);
 }
 
 KafkaZnodes::Partition* KafkaZnodes::find(std::string_view topic, std::int32_t partition) {
@@ -149,20 +149,20 @@ void KafkaZnodes::on_controller(const Write& write) {
 void KafkaZnodes::on_registration(const Write& write, std::int32_t broker) {
     members_changed_at_ = write.event.at;
     if (write.change.kind == ZnodeChange::Kind::kCreate) {
-        BrokerRegistrationAccepted fact{};
-        fact.broker = broker;
-        fact.broker_epoch = registrations_[broker] = write.transaction.fact.zxid;
+        BrokerRegistrationAccepted event{};
+        event.broker = broker;
+        event.broker_epoch = registrations_[broker] = write.transaction.payload.zxid;
         sessions_of_brokers_.insert(write.change.owner);
-        restate(write, std::move(fact));
+        restate(write, std::move(event));
     } else if (write.change.kind == ZnodeChange::Kind::kDelete) {
-        BrokerFencingChanged fact{};
-        fact.broker = broker;
-        fact.broker_epoch = registrations_[broker];
-        fact.fenced = true;
-        fact.in_controlled_shutdown = !write.transaction.has_expired.value_or(false);
-        fact.reason = fact.in_controlled_shutdown ? "session_closed" : "session_expired";
+        BrokerFencingChanged event{};
+        event.broker = broker;
+        event.broker_epoch = registrations_[broker];
+        event.fenced = true;
+        event.in_controlled_shutdown = !write.transaction.has_expired.value_or(false);
+        event.reason = event.in_controlled_shutdown ? "session_closed" : "session_expired";
         registrations_.erase(broker);
-        restate(write, fact);
+        restate(write, event);
     }
 }
 
@@ -208,7 +208,7 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
     if (write.change.kind == ZnodeChange::Kind::kCreate) topic = {};
     const std::string id = text_of_json(member_of_znode(json, "topic_id"));
     if (!topic.id.empty() && id != topic.id) {
-        if (!sessions_of_brokers_.contains(write.transaction.fact.session))
+        if (!sessions_of_brokers_.contains(write.transaction.payload.session))
             topic.ids_by_tools.try_emplace(id, write.transaction.changed_at);
         violations_.add(Invariant::kValidIdAndTopicZnodes,
                         {.text = "topic " + name, .partition = name + "-0"}, "the id " + topic.id,
@@ -246,7 +246,7 @@ void KafkaZnodes::on_deletion_requested(const Write& write, const std::string& n
 void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) {
     on_deletion_requested(write, name);
     const auto topic = topics_.extract(name);
-    if (!topic || !sessions_of_brokers_.contains(write.transaction.fact.session)) return;
+    if (!topic || !sessions_of_brokers_.contains(write.transaction.payload.session)) return;
     for (const auto& [index, partition] : topic.mapped().partitions) {
         // A partition that was added during the deletion never had a state or a log.
         if (partition.states.empty()) continue;
@@ -320,7 +320,7 @@ void KafkaZnodes::check_writer(const Write& write, const std::string& label, con
         violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
                         {election ? election->won_at : sim::EventId(0), state.written_at});
     };
-    const std::int64_t session = write.transaction.fact.session;
+    const std::int64_t session = write.transaction.payload.session;
     if (!election || election->session != session) {
         violate(Invariant::kOneControllerPerEpoch,
                 fmt::format("writes of the controller of epoch {} only", epoch_),
@@ -337,20 +337,20 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     Partition& partition = *find(topic, index);
     const State& state = partition.states.back();
     partition.changed_at = write.event.at;
-    PartitionChanged fact{};
-    fact.topic = topic;
-    fact.topic_id = partition.topic_id;
-    fact.partition = index;
-    fact.leader = state.leader;
-    fact.leader_epoch = state.leader_epoch;
-    fact.partition_epoch = static_cast<std::int32_t>(partition.states.size()) - 1;
-    fact.replicas = partition.replicas;
-    fact.isr = state.isr;
-    fact.adding = partition.adding;
-    fact.removing = partition.removing;
-    fact.min_isr = std::min(min_isr_of(topic), static_cast<std::int32_t>(fact.replicas.size()));
-    fact.recovering = state.is_recovering;
-    const PartitionChanged* before = partitions_.before(fact);
+    PartitionChanged event{};
+    event.topic = topic;
+    event.topic_id = partition.topic_id;
+    event.partition = index;
+    event.leader = state.leader;
+    event.leader_epoch = state.leader_epoch;
+    event.partition_epoch = static_cast<std::int32_t>(partition.states.size()) - 1;
+    event.replicas = partition.replicas;
+    event.isr = state.isr;
+    event.adding = partition.adding;
+    event.removing = partition.removing;
+    event.min_isr = std::min(min_isr_of(topic), static_cast<std::int32_t>(event.replicas.size()));
+    event.recovering = state.is_recovering;
+    const PartitionChanged* before = partitions_.before(event);
     // Keep a replica in the replica list for as long as it is in the ISR. The assignment and the
     // ISR are in different znodes, so a replica may leave the assignment first.
     // A removed replica can even join the ISR. A leader learns a new assignment only with a new
@@ -361,31 +361,31 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
             return earlier.leader_epoch == state.leader_epoch &&
                    earlier.controller_epoch < state.controller_epoch;
         });
-    std::vector<std::int32_t> leaving = fact.removing;
+    std::vector<std::int32_t> leaving = event.removing;
     for (const std::int32_t broker : state.isr) {
-        if (!before || contains(fact.replicas, broker)) continue;
+        if (!before || contains(event.replicas, broker)) continue;
         const bool may_join =
             has_epoch_of_earlier_controller && partition.ever_adding.contains(broker);
         if (!contains(before->isr, broker) && !may_join) continue;
-        fact.replicas.push_back(broker);
+        event.replicas.push_back(broker);
         leaving.push_back(broker);
     }
     if (before) partition.ever_adding.insert(before->adding.begin(), before->adding.end());
-    fact.leader_elected = fact.leader && (!before || before->leader != fact.leader);
-    fact.unclean = before && fact.leader && !contains(before->isr, *fact.leader);
-    if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
-        fact.reason = kElectedByOperator;
+    event.leader_elected = event.leader && (!before || before->leader != event.leader);
+    event.unclean = before && event.leader && !contains(before->isr, *event.leader);
+    if (event.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
+        event.reason = kElectedByOperator;
     }
     // If the topic has been deleted, give the change the event id of the deletion. With a later
     // event id, the checkers would attribute the change to a new topic with the same name.
     const auto deleted_at = topics_.at(topic).deleted_at;
     being_committed_ = &partition;
-    partitions_.commit({.state = fact,
-                        .logs = &shadows_.find_by_label(label_in(fact), fact.topic_id),
+    partitions_.commit({.state = event,
+                        .logs = &shadows_.find_by_label(label_in(event), event.topic_id),
                         .decided_at = deleted_at.value_or(write.transaction.changed_at),
-                        .is_of_assignment = state.written_at != write.transaction.changed_at,
+                        .concerns_assignment = state.written_at != write.transaction.changed_at,
                         .leaving = std::move(leaving)});
-    if (!deleted_at) restate(write, std::move(fact));
+    if (!deleted_at) restate(write, std::move(event));
 }
 
 }  // namespace assize::checkers

@@ -15,7 +15,7 @@
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/linearizability.h"
 #include "checkers/state/cluster/partition_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -127,11 +127,11 @@ private:
     void check_writer(const Write& write, const std::string& label, const State& state);
     void commit(const Write& write, const std::string& topic, std::int32_t index);
     std::int32_t min_isr_of(const std::string& topic) const;
-    template <class Fact>
-    void pass_on(const sim::Event& now, const Fact& fact);
+    template <class Payload>
+    void pass_on(const sim::Event& now, const Payload& event);
     /// Fills in the controller, its epoch and the zxid, and then passes the event on.
-    template <class Fact>
-    void restate(const Write& write, Fact fact);
+    template <class Payload>
+    void restate(const Write& write, Payload event);
 
     const RunConfig& setup_;
     PartitionHistory& shadows_;

@@ -38,8 +38,8 @@ std::vector<ZnodeWriteSent> operations_for(const ZkTransaction& transaction) {
         const std::string_view op = each.kind == kCreate   ? "create"
                                     : each.kind == kDelete ? "delete"
                                                            : "setData";
-        operations.push_back({transaction.fact.session, transaction.fact.xid, 0, 0, op, each.path,
-                              each.data, -1, each.owner != 0, false});
+        operations.push_back({transaction.payload.session, transaction.payload.xid, 0, 0, op,
+                              each.path, each.data, -1, each.owner != 0, false});
     }
     return operations;
 }
@@ -55,19 +55,19 @@ void Linearizability::violate(Invariant invariant, std::int64_t session, std::st
 // --- Transactions --------------------------------------------------------------------------
 
 void Linearizability::on_committed(const ZkTransaction& transaction) {
-    const ZkTransactionApplied& fact = transaction.fact;
-    Session& session = sessions_[fact.session];
+    const ZkTransactionApplied& event = transaction.payload;
+    Session& session = sessions_[event.session];
     if (transaction.has_expired) {
         check_close(transaction);
         session.is_open = false;
-    } else if (fact.op == "createSession") {
+    } else if (event.op == "createSession") {
         session.is_open = true;
-    } else if (fact.op != "closeSession") {
+    } else if (event.op != "closeSession") {
         check_write(transaction, session);
     }
-    last_zxid_ = fact.zxid;
+    last_zxid_ = event.zxid;
     for (const ZnodeChange& change : transaction.changes) {
-        tree_.apply(change, fact.zxid);
+        tree_.apply(change, event.zxid);
         if (change.kind == ZnodeChange::Kind::kDelete) {
             // Cancel the expected notification about the creation of this znode. If a znode is
             // created and deleted again while a client is disconnected, the client gets no watch
@@ -77,53 +77,53 @@ void Linearizability::on_committed(const ZkTransaction& transaction) {
                 if (due != each.due.end() && !tree_.at(change.path, due->second - 1).exists)
                     each.due.erase(due);
             }
-            fire({change.path, Watched::kChildren}, fact.zxid);
+            fire({change.path, Watched::kChildren}, event.zxid);
         }
-        fire({change.path, Watched::kData}, fact.zxid);
+        fire({change.path, Watched::kData}, event.zxid);
         if (change.kind == ZnodeChange::Kind::kSetData) continue;
-        fire({std::string(parent_of_znode(change.path)), Watched::kChildren}, fact.zxid);
+        fire({std::string(parent_of_znode(change.path)), Watched::kChildren}, event.zxid);
     }
 }
 
 void Linearizability::check_close(const ZkTransaction& transaction) {
     std::vector<ZnodeChange> deleted = transaction.changes;
     std::ranges::sort(deleted, {}, &ZnodeChange::path);
-    const std::vector<ZnodeChange> owned = tree_.deletions_for(transaction.fact.session);
+    const std::vector<ZnodeChange> owned = tree_.deletions_for(transaction.payload.session);
     if (deleted == owned) return;
-    violate(Invariant::kEphemeralsFollowSessions, transaction.fact.session,
+    violate(Invariant::kEphemeralsFollowSessions, transaction.payload.session,
             outcome_text("its end", owned), outcome_text("its end", deleted));
 }
 
 void Linearizability::check_write(const ZkTransaction& transaction, Session& session) {
-    const ZkTransactionApplied& fact = transaction.fact;
-    const bool is_ok = fact.error == "OK";
-    const auto sent = session.writes.find(fact.xid);
+    const ZkTransactionApplied& event = transaction.payload;
+    const bool is_ok = event.error == "OK";
+    const auto sent = session.writes.find(event.xid);
     const bool is_sent = sent != session.writes.end() && sent->second.zxid == 0;
     if (is_ok && !session.is_open) {
-        violate(Invariant::kEphemeralsFollowSessions, fact.session,
+        violate(Invariant::kEphemeralsFollowSessions, event.session,
                 "no write of a session that is not open",
-                outcome_text(fact.error, transaction.changes));
+                outcome_text(event.error, transaction.changes));
     }
-    if (is_ok && session.is_simulated && (!is_sent || fact.xid <= session.last_applied_xid)) {
-        violate(Invariant::kLinearizableWrites, fact.session,
+    if (is_ok && session.is_simulated && (!is_sent || event.xid <= session.last_applied_xid)) {
+        violate(Invariant::kLinearizableWrites, event.session,
                 fmt::format("a request that it sent after xid {}", session.last_applied_xid),
-                fmt::format("xid {} is applied", fact.xid));
+                fmt::format("xid {} is applied", event.xid));
     }
-    if (is_ok) session.last_applied_xid = fact.xid;
-    ZnodeTree::Outcome expected{.error = std::string(fact.error)};
-    if (is_sent && !sim::contains(kErrorsOfRequests, fact.error)) {
+    if (is_ok) session.last_applied_xid = event.xid;
+    ZnodeTree::Outcome expected{.error = std::string(event.error)};
+    if (is_sent && !sim::contains(kErrorsOfRequests, event.error)) {
         expected = tree_.try_out(sent->second.operations);
     } else if (is_ok) {
         expected = tree_.try_out(operations_for(transaction));
     }
-    if (expected.error != fact.error || expected.changes != transaction.changes) {
+    if (expected.error != event.error || expected.changes != transaction.changes) {
         const std::string wanted = outcome_text(expected.error, expected.changes);
-        const std::string found = outcome_text(fact.error, transaction.changes);
-        violate(Invariant::kLinearizableWrites, fact.session, wanted,
+        const std::string found = outcome_text(event.error, transaction.changes);
+        violate(Invariant::kLinearizableWrites, event.session, wanted,
                 found == wanted ? "other data" : found,
                 {is_sent ? sent->second.sent_at : transaction.changed_at});
     }
-    if (is_sent) sent->second = {{}, sent->second.sent_at, fact.zxid, std::move(expected)};
+    if (is_sent) sent->second = {{}, sent->second.sent_at, event.zxid, std::move(expected)};
 }
 
 // --- Clients -------------------------------------------------------------------------------
@@ -134,64 +134,65 @@ void Linearizability::on_event(const Events& event) {
         Write& write = sessions_[sent->session].writes[sent->xid];
         if (sent->index == 0) write = {.sent_at = event.id};
         write.operations.push_back(*sent);
-    } else if (const auto* answered = event.as<ZnodeWriteAnswered>()) {
-        on(*answered, sessions_[answered->session]);
+    } else if (const auto* responded = event.as<ZnodeWriteEnded>()) {
+        on(*responded, sessions_[responded->session]);
     } else if (const auto* read = event.as<ZnodeRead>()) {
         on(*read, sessions_[read->session]);
     } else if (const auto* notified = event.as<WatchNotified>()) {
         auto& due = sessions_[notified->session].due;
-        const bool is_of_children = notified->type == "NodeChildrenChanged";
-        if (!is_of_children) due.erase({notified->path, Watched::kData});
-        if (is_of_children || notified->type == "NodeDeleted")
+        const bool concerns_children = notified->type == "NodeChildrenChanged";
+        if (!concerns_children) due.erase({notified->path, Watched::kData});
+        if (concerns_children || notified->type == "NodeDeleted")
             due.erase({notified->path, Watched::kChildren});
     } else if (const auto* changed = event.as<ZkClientStateChanged>()) {
         sessions_[changed->session].is_simulated = true;
     }
 }
 
-void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
-    const auto found = session.writes.find(fact.xid);
+void Linearizability::on(const ZnodeWriteEnded& event, Session& session) {
+    const auto found = session.writes.find(event.xid);
     // If the request failed without a response from a server, keep the write pending, because it
     // may still take effect.
-    if (found == session.writes.end() || (fact.zxid == 0 && fact.error != "OK")) return;
+    if (found == session.writes.end() || (event.zxid == 0 && event.error != "OK")) return;
     const Write write = std::move(session.writes.extract(found).mapped());
-    if (write.zxid == 0 && sim::contains(kErrorsOfRequests, fact.error)) return;
+    if (write.zxid == 0 && sim::contains(kErrorsOfRequests, event.error)) return;
     std::vector<std::int32_t> versions;
     std::string created;
     for (const ZnodeChange& each : write.outcome.changes) {
         if (each.kind == ZnodeChange::Kind::kSetData) versions.push_back(each.version);
         if (each.kind == ZnodeChange::Kind::kCreate) created = each.path;
     }
-    if (write.zxid == 0 || fact.zxid != write.zxid || fact.error != write.outcome.error ||
-        fact.versions != versions || fact.created != created) {
-        violate(
-            Invariant::kLinearizableWrites, fact.session,
-            write.zxid == 0 ? "no answer before the write is committed"
-                            : fmt::format("the answer of {}: {}", zxid_text(write.zxid),
-                                          outcome_text(write.outcome.error, write.outcome.changes)),
-            fmt::format("an answer of {}: {}", zxid_text(fact.zxid), fact.error), {write.sent_at});
+    if (write.zxid == 0 || event.zxid != write.zxid || event.error != write.outcome.error ||
+        event.versions != versions || event.created != created) {
+        violate(Invariant::kLinearizableWrites, event.session,
+                write.zxid == 0
+                    ? "no answer before the write is committed"
+                    : fmt::format("the answer of {}: {}", zxid_text(write.zxid),
+                                  outcome_text(write.outcome.error, write.outcome.changes)),
+                fmt::format("an answer of {}: {}", zxid_text(event.zxid), event.error),
+                {write.sent_at});
     }
-    see(fact.session, session, fact.zxid);
+    see(event.session, session, event.zxid);
 }
 
-void Linearizability::on(const ZnodeRead& fact, Session& session) {
-    see(fact.session, session, fact.zxid);
-    const ZnodeTree::State& state = tree_.at(fact.path, fact.zxid);
+void Linearizability::on(const ZnodeRead& event, Session& session) {
+    see(event.session, session, event.zxid);
+    const ZnodeTree::State& state = tree_.at(event.path, event.zxid);
     const bool is_same_znode =
-        fact.op == "getChildren"  // That response has no Stat.
-            ? state.children == fact.children
+        event.op == "getChildren"  // That response has no Stat.
+            ? state.children == event.children
             : std::tie(state.children, state.version, state.mzxid, state.pzxid) ==
-                      std::tie(fact.children, fact.version, fact.mzxid, fact.pzxid) &&
-                  (fact.op != "getData" || state.data.value_or("") == fact.data.value_or(""));
-    if (fact.zxid > last_zxid_ || state.exists != fact.found || (fact.found && !is_same_znode)) {
+                      std::tie(event.children, event.version, event.mzxid, event.pzxid) &&
+                  (event.op != "getData" || state.data.value_or("") == event.data.value_or(""));
+    if (event.zxid > last_zxid_ || state.exists != event.found || (event.found && !is_same_znode)) {
         violate(
-            Invariant::kLinearizableWrites, fact.session,
-            fmt::format("{} as of {}: {}", fact.path, zxid_text(std::min(fact.zxid, last_zxid_)),
+            Invariant::kLinearizableWrites, event.session,
+            fmt::format("{} as of {}: {}", event.path, zxid_text(std::min(event.zxid, last_zxid_)),
                         state_text(state.exists, state.version, state.mzxid, state.children)),
-            fmt::format("as of {}: {}", zxid_text(fact.zxid),
-                        state_text(fact.found, fact.version, fact.mzxid, fact.children)));
+            fmt::format("as of {}: {}", zxid_text(event.zxid),
+                        state_text(event.found, event.version, event.mzxid, event.children)));
     }
-    if (fact.watch) set_watch(fact, session);
+    if (event.watch) set_watch(event, session);
 }
 
 /// Checks that the zxids that a client sees never decrease. Also checks that the client has been
@@ -216,16 +217,16 @@ void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) 
 
 /// Registers the watch that a read request sets. The read may have returned stale data. In that
 /// case, a transaction that is already committed may fire the watch.
-void Linearizability::set_watch(const ZnodeRead& fact, Session& session) {
-    const Watched what = fact.op.starts_with("getChildren") ? Watched::kChildren : Watched::kData;
-    const Watch watch(fact.path, what);
-    const auto later = tree_.after(fact.path, fact.zxid);
+void Linearizability::set_watch(const ZnodeRead& event, Session& session) {
+    const Watched what = event.op.starts_with("getChildren") ? Watched::kChildren : Watched::kData;
+    const Watch watch(event.path, what);
+    const auto later = tree_.after(event.path, event.zxid);
     const auto change = std::ranges::find_if(later, [&](const ZnodeTree::State& each) {
-        return !each.exists || (what == Watched::kData ? each.mzxid : each.pzxid) > fact.zxid;
+        return !each.exists || (what == Watched::kData ? each.mzxid : each.pzxid) > event.zxid;
     });
     if (change == later.end()) {
-        watches_[watch].insert(fact.session);
-    } else if (fact.found || later.back().exists) {
+        watches_[watch].insert(event.session);
+    } else if (event.found || later.back().exists) {
         session.due.emplace(watch, change->zxid);
     }
 }

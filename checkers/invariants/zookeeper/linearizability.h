@@ -11,13 +11,13 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/invariants/zookeeper/znode_tree.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
 /// A committed ZooKeeper transaction, as reported by the first server that applied it.
 struct ZkTransaction {
-    const model::ZkTransactionApplied& fact;
+    const model::ZkTransactionApplied& payload;
     std::vector<ZnodeChange> changes;
     /// True if the transaction ends its session because the session expired, and false if it ends
     /// the session for another reason. All other transactions have std::nullopt.
@@ -34,7 +34,7 @@ struct ZkTransaction {
 class Linearizability {
 public:
     using Events = EventOf<model::ZkClientStateChanged, model::ZnodeWriteSent,
-                           model::ZnodeWriteAnswered, model::ZnodeRead, model::WatchNotified>;
+                           model::ZnodeWriteEnded, model::ZnodeRead, model::WatchNotified>;
 
     explicit Linearizability(Violations& violations) : violations_(violations) {}
 
@@ -63,12 +63,12 @@ private:
         std::map<Watch, std::int64_t> due = {};
     };
 
-    void on(const model::ZnodeWriteAnswered& fact, Session& session);
-    void on(const model::ZnodeRead& fact, Session& session);
+    void on(const model::ZnodeWriteEnded& payload, Session& session);
+    void on(const model::ZnodeRead& payload, Session& session);
     void check_write(const ZkTransaction& transaction, Session& session);
     void check_close(const ZkTransaction& transaction);
     void see(std::int64_t id, Session& session, std::int64_t zxid);
-    void set_watch(const model::ZnodeRead& fact, Session& session);
+    void set_watch(const model::ZnodeRead& payload, Session& session);
     void fire(const Watch& watch, std::int64_t zxid);
     void violate(Invariant invariant, std::int64_t session, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});

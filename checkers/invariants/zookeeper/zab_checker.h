@@ -10,7 +10,7 @@
 #include "checkers/invariants/replication/loss.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/process_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -27,7 +27,7 @@ namespace assize::checkers {
 /// systems"; ZooKeeper's Zab.tla.
 class ZabChecker {
 public:
-    using Events = EventOfAll<model::ZabFacts>;
+    using Events = EventOfAll<model::ZabEvents>;
 
     ZabChecker(const ProcessHistory& processes, Violations& violations)
         : processes_(processes), violations_(violations) {}
@@ -71,20 +71,20 @@ private:
         bool awaits_snapshot = false;
     };
 
-    void on(const model::ZabStarted& fact, Server& server);
-    void on(const model::ZabStateChanged& fact, Server& server);
-    void on(const model::ZabEpochStored& fact, Server& server);
-    void on(const model::ZabSyncBegan& fact, Server& server);
-    void on(const model::ZabProposed& fact, Server& server);
-    void on(const model::ZabLogged& fact, Server& server);
-    void on(const model::ZabLogSynced& fact, Server& server);
-    void on(const model::ZabAcknowledged& fact, Server& server);
-    void on(const model::ZabTruncated& fact, Server& server);
-    void on(const model::ZabSnapshotInstalled& fact, Server& server);
-    void on(const model::ZabCommitted& fact, Server& server);
-    void on(const model::ZabApplied& fact, Server& server);
+    void on(const model::ZabStarted& event, Server& server);
+    void on(const model::ZabStateChanged& event, Server& server);
+    void on(const model::ZabEpochStored& event, Server& server);
+    void on(const model::ZabSyncBegan& event, Server& server);
+    void on(const model::ZabProposed& event, Server& server);
+    void on(const model::ZabLogged& event, Server& server);
+    void on(const model::ZabLogSynced& event, Server& server);
+    void on(const model::ZabAcknowledged& event, Server& server);
+    void on(const model::ZabTruncated& event, Server& server);
+    void on(const model::ZabSnapshotInstalled& event, Server& server);
+    void on(const model::ZabCommitted& event, Server& server);
+    void on(const model::ZabApplied& event, Server& server);
 
-    void establish(const model::ZabCommitted& fact);
+    void establish(const model::ZabCommitted& event);
     void check_durable(std::int32_t id, std::int64_t zxid, std::string_view action);
     void check_next(Invariant invariant, std::int32_t id, std::int64_t last, std::int64_t zxid,
                     std::uint32_t digest);

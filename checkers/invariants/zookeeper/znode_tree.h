@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

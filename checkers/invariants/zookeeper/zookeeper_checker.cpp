@@ -53,13 +53,13 @@ void ZooKeeperChecker::on_server(
     }
 }
 
-void ZooKeeperChecker::check_digest(const ZkTransactionApplied& fact) {
+void ZooKeeperChecker::check_digest(const ZkTransactionApplied& event) {
     const Digest& first =
-        digests_.try_emplace(fact.zxid, Digest{fact.digest, violations_.event()}).first->second;
-    if (first.value == fact.digest) return;
-    violations_.add(Invariant::kZnodeTreesMatch, {fmt::format("zookeeper-{}", fact.server)},
-                    fmt::format("a tree of digest {} after {}", first.value, zxid_text(fact.zxid)),
-                    fmt::format("one of digest {}", fact.digest), {first.said_at});
+        digests_.try_emplace(event.zxid, Digest{event.digest, violations_.event()}).first->second;
+    if (first.value == event.digest) return;
+    violations_.add(Invariant::kZnodeTreesMatch, {fmt::format("zookeeper-{}", event.server)},
+                    fmt::format("a tree of digest {} after {}", first.value, zxid_text(event.zxid)),
+                    fmt::format("one of digest {}", event.digest), {first.said_at});
 }
 
 }  // namespace assize::checkers

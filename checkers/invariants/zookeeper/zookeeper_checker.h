@@ -49,7 +49,7 @@ private:
                                  model::ZkTransactionApplied>& event);
     void on_client(const Linearizability::Events& event);
     void on_session(const ExpiryChecker::Events& event);
-    void check_digest(const model::ZkTransactionApplied& fact);
+    void check_digest(const model::ZkTransactionApplied& event);
 
     Violations& violations_;
     ZabChecker zab_;

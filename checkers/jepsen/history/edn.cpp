@@ -32,7 +32,7 @@ public:
     /// Reads one form. Returns false if the form is missing or malformed.
     bool read_form(int depth);
 
-    bool refuse(SourcePosition place, std::string what) {
+    bool reject(SourcePosition place, std::string what) {
         error_ = {.place = place, .what = std::move(what)};
         return false;
     }
@@ -79,7 +79,7 @@ bool EdnReader::skip_discarded() {
     source_.next();
     const std::size_t size = forms_.size();
     if (++discarding_ > kMaxFormDepth)
-        return refuse(place, "forms lie too deep within one another");
+        return reject(place, "forms lie too deep within one another");
     const bool read = skip_space() && read_form(kMaxFormDepth / 2);
     --discarding_;
     forms_.cut(size);
@@ -88,9 +88,9 @@ bool EdnReader::skip_discarded() {
 
 bool EdnReader::read_form(int depth) {
     const SourcePosition place = source_.place();
-    if (depth > kMaxFormDepth) return refuse(place, "forms lie too deep within one another");
+    if (depth > kMaxFormDepth) return reject(place, "forms lie too deep within one another");
     switch (source_.peek()) {
-        case Source::kEnd: return refuse(place, "the file ends where a value should be");
+        case Source::kEnd: return reject(place, "the file ends where a value should be");
         case '{': return read_collection(FormKind::kMap, '}', place, depth);
         case '[': return read_collection(FormKind::kList, ']', place, depth);
         case '(': return read_collection(FormKind::kList, ')', place, depth);
@@ -100,7 +100,7 @@ bool EdnReader::read_form(int depth) {
         case '}':
         case ']':
         case ')':
-            return refuse(place,
+            return reject(place,
                           fmt::format("'{}' closes nothing", static_cast<char>(source_.peek())));
         default: return read_token(place);
     }
@@ -117,7 +117,7 @@ bool EdnReader::read_hash(SourcePosition place, int depth) {
         return true;
     }
     take_token();
-    if (token_.empty()) return refuse(place, "'#' without a tag");
+    if (token_.empty()) return reject(place, "'#' without a tag");
     return skip_space() && read_form(depth + 1);
 }
 
@@ -130,19 +130,19 @@ bool EdnReader::read_collection(FormKind kind, char close, SourcePosition place,
         const int character = source_.peek();
         if (character == close) break;
         if (character == Source::kEnd) {
-            return refuse(source_.place(),
+            return reject(source_.place(),
                           fmt::format("the file ends before the '{}' of what begins at {}:{}",
                                       close, place.line, place.column));
         }
         if (character == '}' || character == ']' || character == ')') {
-            return refuse(source_.place(), fmt::format("expected '{}', found '{}'", close,
+            return reject(source_.place(), fmt::format("expected '{}', found '{}'", close,
                                                        static_cast<char>(character)));
         }
         if (!read_form(depth + 1)) return false;
         ++elements;
     }
     if (kind == FormKind::kMap && elements % 2 != 0) {
-        return refuse(source_.place(), "a map ends after a key without a value");
+        return reject(source_.place(), "a map ends after a key without a value");
     }
     source_.next();
     forms_.close(opened);
@@ -156,7 +156,7 @@ bool EdnReader::read_string(SourcePosition place) {
         const int character = source_.next();
         if (character == '"') break;
         if (character == Source::kEnd) {
-            return refuse(source_.place(), fmt::format("the file ends within the string at {}:{}",
+            return reject(source_.place(), fmt::format("the file ends within the string at {}:{}",
                                                        place.line, place.column));
         }
         if (character != '\\') {
@@ -165,7 +165,7 @@ bool EdnReader::read_string(SourcePosition place) {
             return false;
         }
     }
-    if (!sim::is_utf8(token_)) return refuse(place, "a string that is not UTF-8");
+    if (!sim::is_utf8(token_)) return reject(place, "a string that is not UTF-8");
     forms_.add_text(FormKind::kText, token_, place);
     return true;
 }
@@ -177,7 +177,7 @@ bool EdnReader::read_escape(SourcePosition place) {
     if (character == 'u') return read_unicode_escape(place);
     const std::size_t at = character == Source::kEnd ? std::string_view::npos
                                                      : kNames.find(static_cast<char>(character));
-    if (at == std::string_view::npos) return refuse(place, "a string with an unknown escape");
+    if (at == std::string_view::npos) return reject(place, "a string with an unknown escape");
     token_.push_back(kMeanings[at]);
     return true;
 }
@@ -189,7 +189,7 @@ bool EdnReader::read_unicode_escape(SourcePosition place) {
     }
     const auto point = sim::parse_number<std::uint32_t>(digits, 16);
     if (digits.size() != 4 || !point) {
-        return refuse(place, "a string with \\u and not four hexadecimal digits");
+        return reject(place, "a string with \\u and not four hexadecimal digits");
     }
     sim::append_utf8(token_, *point);
     return true;
@@ -199,10 +199,10 @@ bool EdnReader::read_unicode_escape(SourcePosition place) {
 // exact character does not matter.
 bool EdnReader::read_character(SourcePosition place) {
     source_.next();
-    if (source_.peek() == Source::kEnd) return refuse(place, "the file ends after '\\'");
+    if (source_.peek() == Source::kEnd) return reject(place, "the file ends after '\\'");
     token_.assign(1, static_cast<char>(source_.next()));
     while (!ends_token(source_.peek())) token_.push_back(static_cast<char>(source_.next()));
-    if (!sim::is_utf8(token_)) return refuse(place, "a character that is not UTF-8");
+    if (!sim::is_utf8(token_)) return reject(place, "a character that is not UTF-8");
     forms_.add_text(FormKind::kText, token_, place);
     return true;
 }
@@ -214,10 +214,10 @@ void EdnReader::take_token() {
 
 bool EdnReader::read_token(SourcePosition place) {
     take_token();
-    if (!sim::is_utf8(token_)) return refuse(place, "this is not UTF-8");
+    if (!sim::is_utf8(token_)) return reject(place, "this is not UTF-8");
     for (const char character : token_) {
         if (static_cast<unsigned char>(character) < 0x20 || character == 0x7f) {
-            return refuse(place, "a control character; is this a text file?");
+            return reject(place, "a control character; is this a text file?");
         }
     }
     return add_token(place);
@@ -242,7 +242,7 @@ bool EdnReader::add_token(SourcePosition place) {
     } else if (token_ == "true" || token_ == "false") {
         forms_.add(FormKind::kBoolean, place);
     } else if (token_ == ":") {
-        return refuse(place, "a keyword without a name");
+        return reject(place, "a keyword without a name");
     } else {
         const std::string_view name = token_;
         forms_.add_text(FormKind::kText, name.substr(name[0] == ':' ? 1 : 0), place);

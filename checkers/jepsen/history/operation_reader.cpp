@@ -48,7 +48,7 @@ struct OperationReader::Fields {
     std::array<std::size_t, kFieldNames.size()> at{};
 };
 
-bool OperationReader::refuse(const Form& form, std::string what) {
+bool OperationReader::reject(const Form& form, std::string what) {
     error_ = ReadError{form.place, std::move(what)};
     return false;
 }
@@ -56,7 +56,7 @@ bool OperationReader::refuse(const Form& form, std::string what) {
 /// Checks that the form has the given kind, and records an error if it does not. Returns true if
 /// the check passed.
 bool OperationReader::expect(const Form& form, FormKind kind, std::string_view what) {
-    return form.kind == kind || refuse(form, expected(what, form));
+    return form.kind == kind || reject(form, expected(what, form));
 }
 
 std::optional<ReadError> OperationReader::add(const Forms& forms) {
@@ -76,7 +76,7 @@ bool OperationReader::read(const Forms& forms) {
     if (!read_fields(forms, fields)) return false;
     for (const std::size_t needed : {kProcessField, kTypeField, kFField}) {
         if (fields.at[needed] == 0) {
-            return refuse(forms[0], fmt::format("an operation without {}", kFieldNames[needed]));
+            return reject(forms[0], fmt::format("an operation without {}", kFieldNames[needed]));
         }
     }
     if (!read_index(forms, fields)) return false;
@@ -89,7 +89,7 @@ bool OperationReader::read(const Forms& forms) {
     if (!expect(process, FormKind::kInteger, "the number of a process or nemesis")) return false;
     const Form& type = forms[fields.at[kTypeField]];
     if (!sim::contains(kTypeNames, forms.text(type))) {
-        return refuse(type, type.kind == FormKind::kText
+        return reject(type, type.kind == FormKind::kText
                                 ? fmt::format("unknown type '{}'; the types are {}",
                                               forms.text(type), fmt::join(kTypeNames, ", "))
                                 : expected("a type", type));
@@ -111,7 +111,7 @@ bool OperationReader::read(const Forms& forms) {
     }
     const bool is_known = kind != kKindNames.end() || sim::contains(kSkippedNames, forms.text(f));
     if (const auto meant = sim::one_edit_from(forms.text(f), kKindNames); meant && !is_known) {
-        return refuse(f, fmt::format("unknown f '{}' (did you mean {}?)", forms.text(f), *meant));
+        return reject(f, fmt::format("unknown f '{}' (did you mean {}?)", forms.text(f), *meant));
     }
     ++skipped_[std::string(forms.text(f))];
     return true;
@@ -134,13 +134,13 @@ bool OperationReader::read_field(const Forms& forms, std::size_t name, std::size
     const auto found = std::ranges::find(kFieldNames, text);
     if (found == kFieldNames.end()) {
         if (const auto meant = sim::one_edit_from(text, kFieldNames)) {
-            return refuse(forms[name],
+            return reject(forms[name],
                           fmt::format("unknown name '{}' (did you mean {}?)", text, *meant));
         }
         return true;
     }
     std::size_t& at = fields.at[static_cast<std::size_t>(found - kFieldNames.begin())];
-    if (at != 0) return refuse(forms[name], fmt::format("a second {} in one operation", text));
+    if (at != 0) return reject(forms[name], fmt::format("a second {} in one operation", text));
     at = value;
     return true;
 }
@@ -149,7 +149,7 @@ bool OperationReader::read_index(const Forms& forms, const Fields& fields) {
     const std::size_t at = fields.at[0];
     const bool has_index = at != 0 && !is_nothing(forms[at]);
     if (indexed_.value_or(has_index) != has_index) {
-        return refuse(forms[at], has_index ? "an index, where earlier operations have none"
+        return reject(forms[at], has_index ? "an index, where earlier operations have none"
                                            : "an operation without index, unlike those before");
     }
     indexed_ = has_index;
@@ -159,12 +159,12 @@ bool OperationReader::read_index(const Forms& forms, const Fields& fields) {
     }
     const Form& index = forms[at];
     if (!expect(index, FormKind::kInteger, "an index")) return false;
-    if (index.integer < 0) return refuse(index, "an index below zero");
+    if (index.integer < 0) return reject(index, "an index below zero");
     if (index.integer == last_index_) {
-        return refuse(index, fmt::format("index {} a second time", index.integer));
+        return reject(index, fmt::format("index {} a second time", index.integer));
     }
     if (index.integer < last_index_) {
-        return refuse(index, fmt::format("index {} after {}", index.integer, last_index_));
+        return reject(index, fmt::format("index {} after {}", index.integer, last_index_));
     }
     last_index_ = index.integer;
     return true;
@@ -173,7 +173,7 @@ bool OperationReader::read_index(const Forms& forms, const Fields& fields) {
 bool OperationReader::read_body(const Forms& forms, const Fields& fields, OpKind kind) {
     const std::size_t time = fields.at[1];
     if (time != 0 && forms[time].kind != FormKind::kInteger && !is_nothing(forms[time])) {
-        return refuse(forms[time], expected("a time in nanoseconds", forms[time]));
+        return reject(forms[time], expected("a time in nanoseconds", forms[time]));
     }
     if (!read_value(forms, fields, kind)) return false;
     if (const std::size_t log = fields.at[6]; log != 0 && !is_nothing(forms[log])) {
@@ -193,7 +193,7 @@ bool OperationReader::read_value(const Forms& forms, const Fields& fields, OpKin
         // A result of type fail or info may omit the value, because the invocation already contains
         // it.
         if (type == "fail" || type == "info") return true;
-        return refuse(forms[at], fmt::format("{} {} without value", type, to_string(kind)));
+        return reject(forms[at], fmt::format("{} {} without value", type, to_string(kind)));
     }
     if (kind == OpKind::kCommit) return read_commit(forms, at);
     if (kind == OpKind::kAssign || kind == OpKind::kSubscribe) return read_keys(forms, at);
@@ -216,18 +216,18 @@ bool OperationReader::read_micro_op(const Forms& forms, std::size_t at, OpKind k
     const std::vector<std::size_t> parts = parts_of(forms, at);
     const std::string_view name = parts.empty() ? "" : forms.text(forms[parts[0]]);
     if (name != "send" && name != "poll") {
-        return refuse(parts.empty() ? micro : forms[parts[0]], "expected [send ...] or [poll]");
+        return reject(parts.empty() ? micro : forms[parts[0]], "expected [send ...] or [poll]");
     }
     if ((kind == OpKind::kSend && name == "poll") || (kind == OpKind::kPoll && name == "send")) {
-        return refuse(micro,
+        return reject(micro,
                       fmt::format("a {} within a {}; only a txn has both", name, to_string(kind)));
     }
     if (name == "send") {
         return parts.size() == 3 ? read_send(forms, parts)
-                                 : refuse(micro, "expected [send key value]");
+                                 : reject(micro, "expected [send key value]");
     }
     if (parts.size() > 2)
-        return refuse(micro, "expected [poll] or [poll {key: [[offset, value]]}]");
+        return reject(micro, "expected [poll] or [poll {key: [[offset, value]]}]");
     return parts.size() == 1 || is_nothing(forms[parts[1]]) || read_poll(forms, parts[1]);
 }
 
@@ -241,7 +241,7 @@ bool OperationReader::read_send(const Forms& forms, const std::vector<std::size_
         return message.has_value();
     }
     const std::vector<std::size_t> pair = parts_of(forms, parts[2]);
-    if (pair.size() != 2) return refuse(result, "expected [offset, value]");
+    if (pair.size() != 2) return reject(result, "expected [offset, value]");
     const auto message = read_message(forms, *key, forms[pair[1]]);
     if (!message) return false;
     if (is_nothing(forms[pair[0]])) {
@@ -263,7 +263,7 @@ bool OperationReader::read_poll(const Forms& forms, std::size_t map) {
         for (std::size_t at = list + 1; at < forms[list].end; at = forms[at].end) {
             const std::size_t offset = at + 1;
             if (forms[at].kind != FormKind::kList || forms[at].end != at + 3) {
-                return refuse(forms[at], "expected [offset, value]");
+                return reject(forms[at], "expected [offset, value]");
             }
             if (!read_offset(forms[offset])) return false;
             const auto message = read_message(forms, *key, forms[offset + 1]);
@@ -323,7 +323,7 @@ std::optional<KeyId> OperationReader::read_key(const Forms& forms, const Form& f
     if (form.kind == FormKind::kText && forms.text(form).find('\0') == std::string_view::npos) {
         return history_.key_named(forms.text(form));
     }
-    refuse(form,
+    reject(form,
            form.kind == FormKind::kText ? "a key with a null character" : expected("a key", form));
     return std::nullopt;
 }
@@ -334,14 +334,14 @@ std::optional<MessageId> OperationReader::read_message(const Forms& forms, KeyId
     if (form.kind == FormKind::kText && forms.text(form).find('\0') == std::string_view::npos) {
         return history_.message(key, forms.text(form));
     }
-    refuse(form, form.kind == FormKind::kText ? "a value with a null character"
+    reject(form, form.kind == FormKind::kText ? "a value with a null character"
                                               : expected("a value that names one message", form));
     return std::nullopt;
 }
 
 bool OperationReader::read_offset(const Form& form) {
     if (!expect(form, FormKind::kInteger, "an offset")) return false;
-    return form.integer >= 0 || refuse(form, fmt::format("an offset of {}", form.integer));
+    return form.integer >= 0 || reject(form, fmt::format("an offset of {}", form.integer));
 }
 
 bool OperationReader::invoke(const Forms& forms, const Fields& fields, OpKind kind) {
@@ -349,7 +349,7 @@ bool OperationReader::invoke(const Forms& forms, const Fields& fields, OpKind ki
     const std::size_t time = fields.at[1];
     Invocation& invocation = invocations_[forms[fields.at[kProcessField]].integer];
     if (invocation.is_open) {
-        return refuse(forms[fields.at[kProcessField]],
+        return reject(forms[fields.at[kProcessField]],
                       fmt::format("process {} invokes an operation before index {} has ended",
                                   forms[fields.at[kProcessField]].integer, invocation.index));
     }
@@ -374,7 +374,7 @@ bool OperationReader::end(const Forms& forms, const Fields& fields, OpKind kind)
     const bool is_paired = invocation && invocation->is_open;
     if (!is_paired && !first_orphan_) first_orphan_ = forms[0].place;
     if (is_paired && invocation->kind != kind) {
-        return refuse(forms[fields.at[kFField]],
+        return reject(forms[fields.at[kFField]],
                       fmt::format("process {} ends a {} and invoked a {}", process.integer,
                                   to_string(kind), to_string(invocation->kind)));
     }

@@ -121,7 +121,7 @@ private:
         std::vector<Committed> committed;
     };
 
-    bool refuse(const Form& form, std::string what);
+    bool reject(const Form& form, std::string what);
     bool expect(const Form& form, FormKind kind, std::string_view what);
     bool read(const Forms& forms);
     bool read_fields(const Forms& forms, Fields& fields);

@@ -12,7 +12,7 @@
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/unchecked_records.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -62,15 +62,15 @@ void AckedSurvives::on_batch(const Events& event) {
     const sim::ProcessId producer = event.emitter->process;
     if (const auto* sent = event.as<model::ProducerBatchSent>()) {
         sent_to_[{{producer, std::string(sent->partition)}, sent->batch}] = sent->broker.value();
-    } else if (const auto* told = event.as<model::ProducerBatchAcknowledged>()) {
-        const ByProducerAndPartition key{producer, std::string(told->partition)};
-        const auto sent_to = sent_to_.find({key, told->batch});
+    } else if (const auto* reported = event.as<model::ProducerBatchAcknowledged>()) {
+        const ByProducerAndPartition key{producer, std::string(reported->partition)};
+        const auto sent_to = sent_to_.find({key, reported->batch});
         if (sent_to == sent_to_.end()) return;
-        if (told->base_offset) {
-            const std::int64_t begin = told->base_offset->value();
-            const std::uint32_t partition = number_of(told->partition);
-            partitions_[partition].answers[producer] = {begin, begin + told->records,
-                                                        sent_to->second};
+        if (reported->base_offset) {
+            const std::int64_t begin = reported->base_offset->value();
+            const std::uint32_t partition = number_of(reported->partition);
+            partitions_[partition].responses[producer] = {begin, begin + reported->records,
+                                                          sent_to->second};
         }
         sent_to_.erase(sent_to);
     } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
@@ -78,44 +78,45 @@ void AckedSurvives::on_batch(const Events& event) {
     }
 }
 
-void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
+void AckedSurvives::on(const model::SendEnded& payload, const sim::Event& event) {
     const sim::ProcessId producer = event.emitter->process;
-    if (fact.outcome != model::SendOutcome::kOk) return;
-    if (!fact.offset) {
+    if (payload.outcome != model::SendOutcome::kOk) return;
+    if (!payload.offset) {
         without_offset_ += event.count;
         return;
     }
-    const std::uint32_t partition = number_of(fact.partition);
-    const auto& answers = partitions_[partition].answers;
-    const Answer told = sim::value_or(answers, producer, Answer{0, 0, -1});
-    const PartitionEvents& of_partition = history_.events_of(fact.partition);
-    const Value first = value_of(fact.value);
+    const std::uint32_t partition = number_of(payload.partition);
+    const auto& responses = partitions_[partition].responses;
+    const Response reported = sim::value_or(responses, producer, Response{0, 0, -1});
+    const PartitionEvents& of_partition = history_.events_of(payload.partition);
+    const Value first = value_of(payload.value);
     const state::Sends& sends = ledger_.sends();
     const std::uint32_t sender = first.number == state::kNoNumber
                                      ? state::kNoNumber
                                      : sends.find_producer(texts_[first.text]);
     for (std::uint32_t i = 0; i < event.count; ++i) {
-        const std::int64_t offset = *fact.offset + i;
-        const bool is_told = told.begin <= offset && offset < told.end;
+        const std::int64_t offset = *payload.offset + i;
+        const bool is_reported = reported.begin <= offset && offset < reported.end;
         const auto* append = of_partition.append_of(
             model::Offset(offset),
-            is_told ? std::optional(model::BrokerId(told.broker)) : std::nullopt);
+            is_reported ? std::optional(model::BrokerId(reported.broker)) : std::nullopt);
         // Skip a record whose topic was deleted before the producer got the response.
         if (!append && of_partition.was_deleted) continue;
         const state::SendRef ref{sender, first.number + i};
         const bool has_entry = ref.known() && ref.number < sends.of(sender).size();
         const state::Send send = has_entry ? sends.at(ref) : state::Send();
-        acked_.push_back({.offset = offset,
-                          .send = fact.send + i,
-                          .event = sim::EventId(event.id.value() + i),
-                          .at = event.at,
-                          .append = append ? *append : unknown_append(is_told ? told.broker : -1),
-                          .value = {first.text, ref.number},
-                          .ref = send.invoked_at_all() ? ref : state::SendRef(),
-                          .producer = producer,
-                          .partition = partition,
-                          .key = send.key,
-                          .acks = send.invoked_at_all() ? send.acks : -1});
+        acked_.push_back(
+            {.offset = offset,
+             .send = payload.send + i,
+             .event = sim::EventId(event.id.value() + i),
+             .at = event.at,
+             .append = append ? *append : unknown_append(is_reported ? reported.broker : -1),
+             .value = {first.text, ref.number},
+             .ref = send.invoked_at_all() ? ref : state::SendRef(),
+             .producer = producer,
+             .partition = partition,
+             .key = send.key,
+             .acks = send.invoked_at_all() ? send.acks : -1});
     }
 }
 
@@ -140,7 +141,7 @@ void AckedSurvives::forget_topic(std::string_view topic) {
     for (std::uint32_t number = names_.size(); number-- > 0;) {
         if (partitions_[number].is_deleted || topic_of(names_[number]) != topic) continue;
         names_.renew(number);
-        partitions_.push_back({.answers = partitions_[number].answers});
+        partitions_.push_back({.responses = partitions_[number].responses});
         partitions_[number] = {.is_deleted = true};
     }
 }
@@ -269,7 +270,7 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
 
 std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked) const {
     if (!acked.ref.known()) return std::nullopt;
-    const state::Logs& logs = ledger_.logs();
+    const state::WrittenBatches& logs = ledger_.logs();
     const Leadership* election = nullptr;
     for (const state::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
         election = logs.loss_before_deletion(location.written, location.offset);
@@ -401,7 +402,7 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
         {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
     if (!lost.read) {
         verdict.observed = "a broker without it became the leader, before its offset was deleted";
-        verdict.witness = {{acked.event, std::string(kThePromise), StepKind::kPromise},
+        verdict.witness = {{acked.event, std::string(kTheGuarantee), StepKind::kPromise},
                            {lost.election, "violated here"}};
         keep_few(verdict.witness);
         return;

@@ -14,7 +14,7 @@
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -41,7 +41,7 @@ public:
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
 
 private:
     /// A compact form of a record's value. A value such as "producer-1/41" is split into a text in
@@ -78,13 +78,13 @@ private:
         std::uint32_t key = state::kNoNumber;  // An index into `texts_`.
     };
     /// The last acknowledged batch of a producer, and the broker that acknowledged it.
-    struct Answer {
+    struct Response {
         std::int64_t begin;
         std::int64_t end;
         std::int32_t broker;
     };
     struct Partition {
-        std::map<sim::ProcessId, Answer> answers = {};
+        std::map<sim::ProcessId, Response> responses = {};
         state::OffsetMap<Read> read = {};
         std::optional<FinalRead> final_read = {};
         /// True if the topic was deleted. If the partition's name is used again, it gets a new
@@ -121,7 +121,7 @@ private:
     };
     using ByProducerAndPartition = std::pair<sim::ProcessId, std::string>;
 
-    void on(const model::SendEnded& fact, const sim::Event& event);
+    void on(const model::SendEnded& payload, const sim::Event& event);
     void on_batch(const Events& event);
     void on_read(const Events& event);
     void forget_topic(std::string_view topic);

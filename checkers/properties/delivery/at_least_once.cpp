@@ -80,7 +80,7 @@ private:
     bool is_consumer(const ReadSpan& read_span) const {
         const std::string& name = ledger_.read_spans().reader_name(read_span.reader);
         const ConsumerSetup* consumer = run_.setup().consumer(name);
-        const bool is_member = read_span.is_of_group() || (consumer && consumer->membership);
+        const bool is_member = read_span.concerns_group() || (consumer && consumer->membership);
         return name != run_.setup().reader && !read_span.is_final() && !is_member;
     }
 
@@ -138,7 +138,7 @@ private:
     /// Returns the location that was acknowledged. If no location was acknowledged, returns the
     /// location that was written last.
     static const RecordLocation& best(const std::vector<RecordLocation>& locations) {
-        const auto found = std::ranges::find(locations, true, &RecordLocation::told);
+        const auto found = std::ranges::find(locations, true, &RecordLocation::reported);
         return found == locations.end() ? locations.back() : *found;
     }
 
@@ -236,11 +236,11 @@ private:
 
     void count_expired(const ReadSpan& read_span, std::int64_t begin, const ReadSpan::Turn& turn,
                        const state::OffsetMap<SendRef>& given) {
-        const state::Logs::Partition& log = ledger_.logs().at(read_span.partition);
+        const state::WrittenBatches::Partition& log = ledger_.logs().at(read_span.partition);
         const auto& rows = ledger_.record_index().offsets(read_span.partition);
         rows.for_each_in(begin, turn.position, [&](std::int64_t offset, const OffsetRow& row) {
             if (row.fate != OffsetFate::kDeleted || !row.send.known() || given.find(offset)) return;
-            const state::Logs::Deletion* deletion = log.deletion_of(offset);
+            const state::WrittenBatches::Deletion* deletion = log.deletion_of(offset);
             const bool is_expired = !row.compacted_elsewhere && deletion &&
                                     deletion->is_by_retention() && deletion->event < turn.event;
             found_.expired += is_expired ? 1 : 0;
@@ -251,7 +251,8 @@ private:
     /// the current leader still has the record.
     bool was_deleted_before(sim::EventId event, std::uint32_t partition,
                             std::int64_t offset) const {
-        const state::Logs::Deletion* deletion = ledger_.logs().at(partition).deletion_of(offset);
+        const state::WrittenBatches::Deletion* deletion =
+            ledger_.logs().at(partition).deletion_of(offset);
         return deletion && deletion->event < event;
     }
 
@@ -310,7 +311,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing
     const std::string name = builder.name(missing.send);
     const std::string partition = builder.partition_of(missing.send);
     const bool unasked = ledger.sends().at(missing.send).acks == 0;
-    const std::string_view promise = unasked ? "counted as sent" : "was acknowledged";
+    const std::string_view acknowledged_as = unasked ? "counted as sent" : "was acknowledged";
     const bool is_final = !missing.read_span || missing.read_span->is_final();
     builder.invoked(missing.send);
     builder.first_sent(missing.send);
@@ -319,17 +320,18 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Missing& missing
     if (!missing.location) {
         const auto row = ledger.record_index().row_of(missing.send);
         const bool never = row.fate == SendFate::kNeverWritten;
-        verdict.summary = fmt::format("record {} {}, but {}", name, promise,
+        verdict.summary = fmt::format("record {} {}, but {}", name, acknowledged_as,
                                       never ? "was never in a log" : "is missing");
         verdict.expected = fmt::format("{} in {}", name, partition.empty() ? "a log" : partition);
         verdict.observed = never ? std::string(row.because) : "nobody read it";
     } else {
         const std::string location = builder.location(*missing.location);
         verdict.expected = fmt::format("{} = {}", location, name);
-        verdict.summary =
-            is_final ? fmt::format("record {} of {} {}, but is missing", name, partition, promise)
-                     : fmt::format("{} never received record {} of {}",
-                                   builder.reader(*missing.read_span), name, partition);
+        verdict.summary = is_final
+                              ? fmt::format("record {} of {} {}, but is missing", name, partition,
+                                            acknowledged_as)
+                              : fmt::format("{} never received record {} of {}",
+                                            builder.reader(*missing.read_span), name, partition);
         if (is_final) builder.lost(missing.send, *missing.location);
         builder.about(missing.location->partition, missing.location->offset);
     }

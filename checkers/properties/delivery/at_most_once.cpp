@@ -135,7 +135,7 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
 /// commit, or kNoEvent if the duplicate arose in another way.
 sim::EventId return_of_missing_copy(const Duplicate& duplicate, const Ledger& ledger) {
     if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return kNoEvent;
-    const state::Logs& logs = ledger.logs();
+    const state::WrittenBatches& logs = ledger.logs();
     const state::WrittenBatch& one = logs.written()[duplicate.one.written];
     const state::WrittenBatch& other = logs.written()[duplicate.other.written];
     if (logs.was_elected_without(other, one)) return one.committed;

@@ -14,7 +14,7 @@ public:
     explicit MissingBatchSearch(const RunState& run) : run_(run), logs_(run.ledger().logs()) {}
 
     std::vector<MissingBatch> search() {
-        for (const state::Logs::Partition& log : logs_.partitions()) {
+        for (const state::WrittenBatches::Partition& log : logs_.partitions()) {
             if (!log.log_of_leader()) continue;
             // A log can be missing only the last batches of a leader epoch. We therefore search
             // each epoch backwards from its end.
@@ -29,7 +29,7 @@ public:
     }
 
     /// Returns a broker that has the batch and that is the leader or can be elected.
-    std::optional<std::int32_t> keeper_of(const state::Logs::Partition& log,
+    std::optional<std::int32_t> keeper_of(const state::WrittenBatches::Partition& log,
                                           const state::WrittenBatch& batch) const {
         const std::string& name = run_.ledger().partition_name(batch.partition);
         const LossOracle::PartitionState* state = run_.losses().in_force(name);
@@ -46,7 +46,8 @@ public:
 private:
     /// Returns true if the replica has the batch. A copy also counts if a retry wrote it at the
     /// same offset in a later leader epoch.
-    bool holds(const state::Logs::Replica& replica, const state::WrittenBatch& batch) const {
+    bool holds(const state::WrittenBatches::Replica& replica,
+               const state::WrittenBatch& batch) const {
         const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
         const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
         if (found == replica.held.end()) return false;
@@ -56,7 +57,8 @@ private:
                (batch.sent != state::kNoNumber && there.sent == batch.sent);
     }
 
-    bool is_missing(const state::Logs::Partition& log, const state::WrittenBatch& batch) const {
+    bool is_missing(const state::WrittenBatches::Partition& log,
+                    const state::WrittenBatch& batch) const {
         if (holds(*log.log_of_leader(), batch)) return false;
         const auto* election = log.election_without(batch.base, batch.leader_epoch);
         if (const auto* deletion = log.deletion_of(batch.base))
@@ -64,7 +66,7 @@ private:
         return election || batch.base >= log.cleaned_end;
     }
 
-    void add(const state::Logs::Partition& log, std::uint32_t written) {
+    void add(const state::WrittenBatches::Partition& log, std::uint32_t written) {
         const state::WrittenBatch& batch = logs_.written()[written];
         const std::uint32_t entry = batch.sent;
         if (entry == state::kNoNumber) return;
@@ -101,7 +103,7 @@ private:
     }
 
     const RunState& run_;
-    const state::Logs& logs_;
+    const state::WrittenBatches& logs_;
     /// The batches that the search has seen, keyed by sent batch and base offset. The value is the
     /// batch's index in `found_`, or std::nullopt if the batch is not in `found_`.
     std::map<std::pair<std::uint32_t, std::int64_t>, std::optional<std::size_t>> met_;

@@ -97,7 +97,7 @@ bool starts_at_inherited_position(const GroupPartition& history, const Ledger& l
     // A member that keeps the partition during the deletion also keeps its position.
     if (!origin) return span.assigned == kNoEvent;
     const auto is_source = [&](const state::CommitRequest& each) {
-        return each.offset == origin->position && each.began < origin->event && !each.refused() &&
+        return each.offset == origin->position && each.began < origin->event && !each.rejected() &&
                !had_read(ledger, each, history.partition);
     };
     return origin->reason == kCommitted &&
@@ -230,7 +230,8 @@ void compare_retention(Backlog& backlog, const TopicSetup& topic, std::int64_t b
 }  // namespace
 
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const Ledger& ledger, const PromiseOfIncident& promise_of) {
+                                  const Ledger& ledger,
+                                  const IsIncidentGuaranteed& guaranteed_for) {
     std::map<std::pair<GroupAnomaly, CauseKind>, GroupCause> by_kind;
     for (const Incident* incident : incidents) {
         const auto [found, is_new] = by_kind.try_emplace({incident->anomaly, incident->kind});
@@ -243,7 +244,7 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                      .kind = std::string(to_string(incident->kind))};
         }
         cause.records += incident->records;
-        if (promise_of(*incident) == Promise::kPromised) cause.promise = Promise::kPromised;
+        if (guaranteed_for(*incident) == Guaranteed::kYes) cause.guaranteed = Guaranteed::kYes;
     }
     std::vector<GroupCause> causes;
     for (auto& [key, cause] : by_kind) {
@@ -367,8 +368,8 @@ Backlog GroupDelivery::backlog_of(std::string_view group, const RunState& run) c
     return backlog;
 }
 
-std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run,
-                                                   const PromiseOfIncident& promise_of) const {
+std::vector<GroupSummary> GroupDelivery::summaries(
+    const RunState& run, const IsIncidentGuaranteed& guaranteed_for) const {
     std::map<std::string, GroupSummary> summaries;
     std::map<std::string, std::vector<const Incident*>> incidents;
     for (const Part& part : parts(run)) {
@@ -387,7 +388,7 @@ std::vector<GroupSummary> GroupDelivery::summaries(const RunState& run,
     std::vector<GroupSummary> all;
     for (auto& [group, summary] : summaries) {
         summary.backlog = backlog_of(group, run);
-        summary.causes = causes_of(incidents[group], ledger_, promise_of);
+        summary.causes = causes_of(incidents[group], ledger_, guaranteed_for);
         all.push_back(std::move(summary));
     }
     return all;

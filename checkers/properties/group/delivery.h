@@ -17,7 +17,7 @@
 namespace assize::checkers {
 
 /// A function that returns whether an incident violates a guarantee.
-using PromiseOfIncident = std::function<Promise(const Incident&)>;
+using IsIncidentGuaranteed = std::function<Guaranteed(const Incident&)>;
 
 /// Counts, at the end of a run, the records that consumer groups processed once, repeated or
 /// skipped. Also determines the cause of each repetition and each skip.
@@ -64,7 +64,7 @@ public:
     }
     /// Returns the totals for each group that does not belong to a pipeline.
     std::vector<GroupSummary> summaries(const RunState& run,
-                                        const PromiseOfIncident& promise_of) const;
+                                        const IsIncidentGuaranteed& guaranteed_for) const;
 
     /// Returns the backlog of a group or a pipeline whose application is too slow. All fields of
     /// the result are zero if the group is not behind, or if it is behind for another reason.
@@ -83,7 +83,8 @@ private:
 /// Groups the incidents by the kind of their cause. The cause that affects the most records comes
 /// first.
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
-                                  const state::Ledger& ledger, const PromiseOfIncident& promise_of);
+                                  const state::Ledger& ledger,
+                                  const IsIncidentGuaranteed& guaranteed_for);
 
 Violation violation_of(const Incident& incident, const RunState& run);
 /// Returns true if the group has never had the partition, and may find it with its next refresh of
@@ -104,6 +105,6 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
 /// Returns the totals for each pipeline, in the order of RunConfig::pipelines.
 std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
                                                     const RunState& run,
-                                                    const PromiseOfIncident& promise_of);
+                                                    const IsIncidentGuaranteed& guaranteed_for);
 
 }  // namespace assize::checkers

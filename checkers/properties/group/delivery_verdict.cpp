@@ -111,7 +111,7 @@ bool may_still_be_discovered(const GroupDelivery::Part& part, const RunState& ru
         return false;
     std::set<std::uint32_t> assigned;
     for (const state::ReadSpan& each : run.ledger().read_spans().all()) {
-        if (each.is_of_group() && run.ledger().group_name(each.group) == part.group)
+        if (each.concerns_group() && run.ledger().group_name(each.group) == part.group)
             assigned.insert(each.partition);
     }
     return !assigned.empty() && !assigned.contains(part.number);

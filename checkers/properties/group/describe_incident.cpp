@@ -195,9 +195,9 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     if (const state::CommitRequest* request = incident.request) {
         const bool is_passed = request->offset > incident.first;
         add(request->began, is_passed ? "a commit past the record" : "a commit before the record");
-        add(request->ended, request->ok()        ? "in force from here on"
-                            : request->refused() ? "refused"
-                                                 : "no answer in time");
+        add(request->ended, request->ok()         ? "in force from here on"
+                            : request->rejected() ? "refused"
+                                                  : "no answer in time");
     }
     if (incident.written) add(incident.written->removed, "the committed offset is gone");
     if (incident.one) steps.push_back(step_of_end(incident.one->over, incident.kind));

@@ -27,7 +27,7 @@ struct CommitsBetween {
     /// The highest commit that was acknowledged before the next owner's position was determined.
     const CommitRequest* highest = nullptr;
     /// The previous owner's highest commit that was rejected.
-    const CommitRequest* refused = nullptr;
+    const CommitRequest* rejected = nullptr;
     /// The previous owner's highest commit that received no response in time.
     const CommitRequest* unanswered = nullptr;
     const CommittedOffset* written = nullptr;  // The last commit that a coordinator had written.
@@ -50,8 +50,8 @@ CommitsBetween commits_between(const GroupPartition& history, const Stretch& for
         const ReadSpan& read_span = *former.read_span;
         if (request.reader != read_span.reader || request.incarnation != read_span.incarnation)
             continue;
-        if (request.refused()) keep_higher(found.refused, request);
-        if (!request.refused() && (!request.ok() || request.ended > decided)) {
+        if (request.rejected()) keep_higher(found.rejected, request);
+        if (!request.rejected() && (!request.ok() || request.ended > decided)) {
             keep_higher(found.unanswered, request);
         }
     }
@@ -177,8 +177,8 @@ private:
                 !passes(commits.in_force) || (commits.written && commits.written->offset <= offset);
             found.request = commits.highest;
             found.kind = is_lower ? CauseKind::kOffsetWentBack : CauseKind::kOffsetLost;
-        } else if (passes(commits.refused)) {
-            found.request = commits.refused;
+        } else if (passes(commits.rejected)) {
+            found.request = commits.rejected;
             found.kind = CauseKind::kCommitRefused;
         } else if (passes(commits.unanswered)) {
             found.request = commits.unanswered;

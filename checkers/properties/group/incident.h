@@ -5,7 +5,7 @@
 
 #include "checkers/state/clients/entries.h"
 #include "checkers/verdict.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/enum_names.h"
 
 namespace assize::checkers {

@@ -41,36 +41,36 @@ public:
             if (!is_own || each.turns.empty()) continue;
             const ReadSpan::Turn& turn = each.turns.front();
             if (turn.reason == PositionReason::kReset) {
-                check_answer({each.assigned, std::nullopt, turn.event, turn.at});
+                check_response({each.assigned, std::nullopt, turn.event, turn.at});
             } else if (turn.reason == PositionReason::kCommitted) {
-                check_answer({each.assigned, turn.position, turn.event, turn.at});
+                check_response({each.assigned, turn.position, turn.event, turn.at});
             }
         }
     }
 
-    void check_answer(const OffsetsOfOperator::Answer& answer) {
+    void check_response(const OffsetsOfOperator::Response& response) {
         const CommitRequest* acknowledged = nullptr;
         for (const CommitRequest& each : requests_) {
             // Transactional commits are ignored, because the producer is told about their success
             // before the offsets take effect.
-            if (each.ok() && each.ended < answer.asked && each.transaction == state::kNoNumber)
+            if (each.ok() && each.ended < response.asked && each.transaction == state::kNoNumber)
                 acknowledged = &each;
         }
         if (!acknowledged) return;
-        if (!answer.offset) {
-            const sim::Duration age = answer.at - acknowledged->began_at;
+        if (!response.offset) {
+            const sim::Duration age = response.at - acknowledged->began_at;
             if (age >= run_.setup().cluster.offsets_retention) return;
-            return add(Property::kOffsetsSurvive, *acknowledged, std::nullopt, answer.event);
+            return add(Property::kOffsetsSurvive, *acknowledged, std::nullopt, response.event);
         }
         for (const auto& [event, reset] : run_.obstacles().resets) {
-            if (acknowledged->began < event && event < answer.event && reset.to == answer.offset &&
-                reset.group == run_.ledger().group_name(group_) &&
+            if (acknowledged->began < event && event < response.event &&
+                reset.to == response.offset && reset.group == run_.ledger().group_name(group_) &&
                 reset.partition == run_.ledger().partition_name(partition_))
                 return;
         }
         const CommitRequest* source = nullptr;
         for (const CommitRequest& each : requests_) {
-            if (each.began < answer.event && each.offset == answer.offset && !each.refused())
+            if (each.began < response.event && each.offset == response.offset && !each.rejected())
                 source = &each;
         }
         if (source && source->began >= acknowledged->began) return;
@@ -78,9 +78,9 @@ public:
         // commit began, it may have taken effect later. The response is then not stale, so we check
         // only whether the committed offset decreased.
         if (source && !(source->ok() && source->ended < acknowledged->began)) {
-            return check_decrease(*acknowledged, *source, answer.event);
+            return check_decrease(*acknowledged, *source, response.event);
         }
-        add(Property::kOffsetsSurvive, *acknowledged, answer.offset, answer.event);
+        add(Property::kOffsetsSurvive, *acknowledged, response.offset, response.event);
     }
 
 private:
@@ -139,22 +139,23 @@ void OffsetsOfOperator::on_event(const Events& event) {
         if (got->api != "OffsetFetch" || got->side != model::MessageSide::kResponse) return;
         Caller& caller = callers_[event.emitter->process];
         const auto request = caller.open.extract({got->peer, got->correlation_id});
-        caller.answered = request ? request.mapped() : sim::EventId(0);
+        caller.responded = request ? request.mapped() : sim::EventId(0);
     } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
-        auto& answers = answers_[{std::string(fetched->group), std::string(fetched->partition)}];
-        if (!answers.empty() && answers.back().offset == fetched->offset) answers.pop_back();
-        answers.push_back(
-            {callers_[event.emitter->process].answered, fetched->offset, event.id, event.at});
+        auto& responses =
+            responses_[{std::string(fetched->group), std::string(fetched->partition)}];
+        if (!responses.empty() && responses.back().offset == fetched->offset) responses.pop_back();
+        responses.push_back(
+            {callers_[event.emitter->process].responded, fetched->offset, event.id, event.at});
     }
 }
 
 void OffsetsOfOperator::add_stale(Findings& findings, const RunState& run) const {
-    for (const auto& [names, answers] : answers_) {
+    for (const auto& [names, responses] : responses_) {
         const std::uint32_t group = run.ledger().find_group(names.first);
         const std::uint32_t partition = run.ledger().find_partition(names.second);
         if (group == state::kNoNumber || partition == state::kNoNumber) continue;
         SeenCommits commits(findings, run, group, partition);
-        for (const Answer& each : answers) commits.check_answer(each);
+        for (const Response& each : responses) commits.check_response(each);
     }
 }
 

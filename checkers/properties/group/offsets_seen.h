@@ -9,7 +9,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -34,7 +34,7 @@ public:
     /// commit that was acknowledged before the request was sent.
     void add_stale(Findings& findings, const RunState& run) const;
 
-    struct Answer {
+    struct Response {
         sim::EventId asked;
         std::optional<std::int64_t> offset;
         sim::EventId event;
@@ -45,13 +45,13 @@ private:
     struct Caller {
         /// The OffsetFetch requests in flight, keyed by peer and correlation id.
         std::map<std::pair<sim::HostId, std::int32_t>, sim::EventId> open = {};
-        sim::EventId answered{0};  // The event at which the last answered request was sent.
+        sim::EventId responded{0};  // The event at which the last answered request was sent.
     };
 
     std::map<sim::ProcessId, Caller> callers_;
     /// The responses for each group and partition. If consecutive responses are equal, only the
     /// last response is kept.
-    std::map<std::pair<std::string, std::string>, std::vector<Answer>> answers_;
+    std::map<std::pair<std::string, std::string>, std::vector<Response>> responses_;
 };
 
 }  // namespace assize::checkers

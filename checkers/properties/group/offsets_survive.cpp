@@ -80,20 +80,21 @@ std::int64_t OffsetsSurvive::high_watermark_of(std::string_view group,
     return found->second.since < event.at ? found->second.now : found->second.before;
 }
 
-void OffsetsSurvive::on(const model::CommittedOffsetFetched& fact, const sim::Event& event) {
+void OffsetsSurvive::on(const model::CommittedOffsetFetched& payload, const sim::Event& event) {
     fetched_ += 1;
-    const std::uint32_t group = ledger_.find_group(fact.group);
-    const std::uint32_t partition = ledger_.find_partition(fact.partition);
+    const std::uint32_t group = ledger_.find_group(payload.group);
+    const std::uint32_t partition = ledger_.find_partition(payload.partition);
     if (group == state::kNoNumber || partition == state::kNoNumber) return;
-    const auto* missed = missed_by(fact.offset, ledger_.commits().find(group, partition).written);
+    const auto* missed =
+        missed_by(payload.offset, ledger_.commits().find(group, partition).written);
     if (!missed) return;
-    stale_.push_back({.group = std::string(fact.group),
-                      .partition = std::string(fact.partition),
+    stale_.push_back({.group = std::string(payload.group),
+                      .partition = std::string(payload.partition),
                       .committed = *missed,
-                      .fetched = fact.offset,
-                      .coordinator_epoch = fact.coordinator_epoch,
-                      .require_stable = fact.require_stable,
-                      .high_watermark = high_watermark_of(fact.group, event),
+                      .fetched = payload.offset,
+                      .coordinator_epoch = payload.coordinator_epoch,
+                      .require_stable = payload.require_stable,
+                      .high_watermark = high_watermark_of(payload.group, event),
                       .coordinator = event.emitter
                                          ? std::string(trace_.name(event.emitter->process))
                                          : std::string("the coordinator"),

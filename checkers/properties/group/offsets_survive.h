@@ -12,7 +12,7 @@
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -59,7 +59,7 @@ private:
         sim::Instant since = sim::Instant::origin();
     };
 
-    void on(const model::CommittedOffsetFetched& fact, const sim::Event& event);
+    void on(const model::CommittedOffsetFetched& payload, const sim::Event& event);
     void move_high_watermark(const sim::Event& event, std::int64_t to);
     std::int64_t high_watermark_of(std::string_view group, const sim::Event& event) const;
 

@@ -105,7 +105,7 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
 
 std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
                                                     const RunState& run,
-                                                    const PromiseOfIncident& promise_of) {
+                                                    const IsIncidentGuaranteed& guaranteed_for) {
     const state::Ledger& ledger = run.ledger();
     std::vector<PipelineSummary> summaries;
     if (run.setup().pipelines.empty()) return summaries;
@@ -125,7 +125,7 @@ std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& deliver
             for (const Incident& each : part.skips.incidents) incidents.push_back(&each);
         }
         summary.backlog = delivery.backlog_of(pipeline.group, run);
-        summary.causes = causes_of(incidents, ledger, promise_of);
+        summary.causes = causes_of(incidents, ledger, guaranteed_for);
         for (std::size_t i = 0; i < tallies.size(); ++i) {
             const auto name = ledger.transactions().producer_name(ledger.transactions().all()[i]);
             if (!sim::contains(pipeline.workers, name)) continue;

@@ -76,36 +76,36 @@ std::string SingleOwner::process_of(const sim::Event& event) const {
     return event.emitter ? std::string(trace_.name(event.emitter->process)) : std::string();
 }
 
-void SingleOwner::on(const model::PartitionAssigned& fact, const sim::Event& event) {
+void SingleOwner::on(const model::PartitionAssigned& payload, const sim::Event& event) {
     assigned_ += 1;
     const std::string consumer = process_of(event);
-    const std::string group(fact.group);
-    const std::string partition(fact.partition);
+    const std::string group(payload.group);
+    const std::string partition(payload.partition);
     sim::EventId& last =
         groups_[group].assignments.try_emplace({partition, consumer}, 0).first->second;
     groups_[group].partitions[partition].insert_or_assign(
-        consumer, Owner{.member = std::string(fact.member),
-                        .generation = fact.generation,
+        consumer, Owner{.member = std::string(payload.member),
+                        .generation = payload.generation,
                         .assigned_at = event.id,
                         .assigned_before = std::exchange(last, event.id)});
     check(group, partition, consumer, event);
 }
 
-void SingleOwner::on(const model::PartitionRevoked& fact, const sim::Event& event) {
-    groups_[std::string(fact.group)].partitions[std::string(fact.partition)].erase(
+void SingleOwner::on(const model::PartitionRevoked& payload, const sim::Event& event) {
+    groups_[std::string(payload.group)].partitions[std::string(payload.partition)].erase(
         process_of(event));
 }
 
 /// After a rebalance, updates the member id and the generation for each partition that the consumer
 /// still owns.
-void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event) {
+void SingleOwner::on(const model::ConsumerRebalanceEnded& payload, const sim::Event& event) {
     const std::string consumer = process_of(event);
-    const std::string group(fact.group);
+    const std::string group(payload.group);
     for (auto& [partition, owners] : groups_[group].partitions) {
         const auto owner = owners.find(consumer);
-        if (owner == owners.end() || owner->second.generation == fact.generation) continue;
-        owner->second.member = fact.member;
-        owner->second.generation = fact.generation;
+        if (owner == owners.end() || owner->second.generation == payload.generation) continue;
+        owner->second.member = payload.member;
+        owner->second.generation = payload.generation;
     }
 }
 
@@ -113,36 +113,36 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
 /// member that the previous coordinator still knew. We therefore treat every member that was ever
 /// removed as removed again. This is safe, because the new coordinator reports its actual members
 /// as added directly after this event.
-void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
+void SingleOwner::on(const model::CoordinatorLoaded& payload, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
         Group& group = groups_[std::string(trace_.name(subject.name))];
-        note_coordinator(group, process_of(event), fact.coordinator_epoch);
-        group.log = fact.partition;
+        note_coordinator(group, process_of(event), payload.coordinator_epoch);
+        group.log = payload.partition;
         group.removed_by(process_of(event)) = group.ever_removed;
     }
 }
 
 /// The KIP-848 protocol assigns partitions by topic id. It therefore does not wait for the owners
 /// of an earlier topic that had the same name.
-void SingleOwner::on(const model::TopicCreated& fact) {
-    recreated_.on(fact);
+void SingleOwner::on(const model::TopicCreated& event) {
+    recreated_.on(event);
     for (auto& [id, group] : groups_) {
         if (group.is_classic) continue;
-        group.last_with_old_topic[fact.topic] = group.epoch;
+        group.last_with_old_topic[event.topic] = group.epoch;
         std::erase_if(group.partitions,
-                      [&](const auto& each) { return topic_of(each.first) == fact.topic; });
+                      [&](const auto& each) { return topic_of(each.first) == event.topic; });
     }
 }
 
 /// A coordinator continues to assign the earlier topic until it learns of the new one.
-void SingleOwner::on(const model::GroupStateChanged& fact) {
-    recreated_.on(fact);
-    Group& group = groups_[std::string(fact.group)];
-    group.is_classic = fact.protocol != "consumer";
+void SingleOwner::on(const model::GroupStateChanged& event) {
+    recreated_.on(event);
+    Group& group = groups_[std::string(event.group)];
+    group.is_classic = event.protocol != "consumer";
     if (group.is_classic) return;
-    group.epoch = std::max(group.epoch, fact.generation);
-    for (const std::string& topic : recreated_.unnoticed_by(fact.group))
+    group.epoch = std::max(group.epoch, event.generation);
+    for (const std::string& topic : recreated_.unnoticed_by(event.group))
         group.last_with_old_topic[topic] = group.epoch;
 }
 

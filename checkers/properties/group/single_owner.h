@@ -13,7 +13,7 @@
 #include "checkers/invariants/group/group_checker.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -47,7 +47,7 @@ public:
     /// from the clients' behaviour which consumers are still group members.
     void on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
 
 private:
     /// A consumer that owns a partition.
@@ -94,12 +94,12 @@ private:
         bool is_by_timeouts = false;
     };
 
-    void on(const model::PartitionAssigned& fact, const sim::Event& event);
-    void on(const model::PartitionRevoked& fact, const sim::Event& event);
-    void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
-    void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
-    void on(const model::TopicCreated& fact);
-    void on(const model::GroupStateChanged& fact);
+    void on(const model::PartitionAssigned& payload, const sim::Event& event);
+    void on(const model::PartitionRevoked& payload, const sim::Event& event);
+    void on(const model::ConsumerRebalanceEnded& payload, const sim::Event& event);
+    void on(const model::CoordinatorLoaded& payload, const sim::Event& event);
+    void on(const model::TopicCreated& event);
+    void on(const model::GroupStateChanged& event);
     static void note_coordinator(Group& group, std::string process, std::int32_t epoch);
     static void tell(PropertyVerdict& verdict, const Case& found);
     void on_process_died(const sim::Event& event);

@@ -54,7 +54,7 @@ public:
             if (row.fate != OffsetFate::kRead && row.fate != OffsetFate::kDeleted) return;
             if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
                 return;
-            const state::Logs::Deletion* deletion = log().deletion_of(offset);
+            const state::WrittenBatches::Deletion* deletion = log().deletion_of(offset);
             // Ignore a record that compaction removed. Compaction is the cause if the record is
             // gone but no known deletion covers its offset.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
@@ -111,7 +111,9 @@ private:
         return nullptr;
     }
 
-    const state::Logs::Partition& log() const { return ledger_.logs().at(history_.partition); }
+    const state::WrittenBatches::Partition& log() const {
+        return ledger_.logs().at(history_.partition);
+    }
 
     /// Returns true if the consumer of `stretch` did not receive the record at `offset` because of
     /// compaction. This requires that the log cleaner had cleaned the offset before the consumer
@@ -130,7 +132,7 @@ private:
     /// Returns true if the group had received the record, or had moved past it, before the record
     /// was deleted.
     bool was_passed(std::int64_t offset, std::size_t last,
-                    const state::Logs::Deletion& deletion) const {
+                    const state::WrittenBatches::Deletion& deletion) const {
         const Stretch* next = after(last, offset);
         return given_.find(offset) || (next && next->began < deletion.event);
     }
@@ -263,14 +265,14 @@ private:
             request_ = nullptr;
             for (const CommitRequest& request : history_.commits->requests) {
                 if (request.began > next.began) break;
-                if (!request.refused() && request.offset == next.begin) request_ = &request;
+                if (!request.rejected() && request.offset == next.begin) request_ = &request;
             }
         }
         if (request_) return request_;
         const CommitRequest* found = nullptr;
         for (const CommitRequest& request : history_.commits->requests) {
             if (request.began > next.began) break;
-            if (!request.refused() && request.offset > offset) found = &request;
+            if (!request.rejected() && request.offset > offset) found = &request;
         }
         return found;
     }

@@ -8,7 +8,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

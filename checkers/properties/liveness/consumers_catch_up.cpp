@@ -6,7 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

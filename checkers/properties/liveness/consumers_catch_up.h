@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 

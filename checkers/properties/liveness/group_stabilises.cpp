@@ -60,12 +60,12 @@ void GroupStabilises::on_event(const Events& event) {
     }
 }
 
-void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event& event) {
-    Group& group = groups_[std::string(fact.group)];
+void GroupStabilises::on(const model::GroupStateChanged& payload, const sim::Event& event) {
+    Group& group = groups_[std::string(payload.group)];
     // Ignore state changes from an older coordinator epoch. A broker that was paused can still make
     // such changes, but its records are rejected.
-    if (fact.coordinator_epoch < states_.of(fact.group).coordinator_epoch) return;
-    const bool has_settled = fact.to == "Stable";
+    if (payload.coordinator_epoch < states_.of(payload.group).coordinator_epoch) return;
+    const bool has_settled = payload.to == "Stable";
     if (!has_settled && !group.unstable_since) {
         group.unstable_since = event.at;
         group.rebalances += 1;
@@ -84,9 +84,9 @@ void GroupStabilises::on_process_died(const sim::Event& event) {
     }
 }
 
-void GroupStabilises::add_partition(const model::PartitionChanged& fact, sim::Instant at) {
-    const auto count = static_cast<std::size_t>(fact.partition) + 1;
-    Topic& topic = topics_[fact.topic];
+void GroupStabilises::add_partition(const model::PartitionChanged& event, sim::Instant at) {
+    const auto count = static_cast<std::size_t>(event.partition) + 1;
+    Topic& topic = topics_[event.topic];
     if (count <= topic.created) return;
     topic.created = count;
     const bool is_known = count <= topic.added.size();

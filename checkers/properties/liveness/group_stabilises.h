@@ -13,7 +13,7 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/cluster/group_states.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -55,13 +55,13 @@ private:
         std::optional<sim::Instant> stable_at = {};
     };
 
-    void on(const model::GroupStateChanged& fact, const sim::Event& event);
+    void on(const model::GroupStateChanged& payload, const sim::Event& event);
     void on_process_died(const sim::Event& event);
     void look_at_groups(const sim::Event& event);
     /// Returns true if the coordinator's state for the group is Stable. If the run has no events
     /// from the nodes, returns true if every partition has an owner.
     bool is_stable(const std::string& id, const Group& group) const;
-    void add_partition(const model::PartitionChanged& fact, sim::Instant at);
+    void add_partition(const model::PartitionChanged& event, sim::Instant at);
     /// Returns the partitions that the group should be reading at time `at` but that have no owner.
     std::vector<std::string> unowned(const Group& group, sim::Instant at) const;
     void explain(const std::string& id, const Group& group, PropertyVerdict& verdict) const;

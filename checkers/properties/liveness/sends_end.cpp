@@ -6,7 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/properties/loss_witness.h"
-#include "checkers/properties/refusals.h"
+#include "checkers/properties/rejections.h"
 #include "checkers/properties/unchecked_records.h"
 
 namespace assize::checkers {
@@ -27,8 +27,8 @@ bool was_writable_at(sim::EventId event, const std::string& partition, const Run
     // After a loss of records, the producer may give a batch new sequence numbers, and the leader
     // can reject the batch until it expires.
     // Source: TransactionManager.canRetry.
-    const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
-    if (std::ranges::any_of(run.losses().losses(), is_of_it)) return false;
+    const auto concerns_it = [&](const Loss& loss) { return loss.is_in(partition); };
+    if (std::ranges::any_of(run.losses().losses(), concerns_it)) return false;
     const LossOracle::PartitionState* state = run.losses().in_force(partition);
     return state && state->leader && std::ssize(state->isr) >= state->min_isr &&
            state->decided_at < event;
@@ -40,7 +40,7 @@ sim::Duration time_to_resume(const ProducerSetup& producer) {
 
 }  // namespace
 
-bool SendsEnd::is_of_real_producer(const sim::Event& event) const {
+bool SendsEnd::is_from_real_producer(const sim::Event& event) const {
     if (!event.emitter) return false;
     const ProducerSetup* known = setup_.producer(trace_.name(event.emitter->process));
     return known && known->is_real;
@@ -77,7 +77,7 @@ void SendsEnd::on_event(const Events& event) {
     if (!event.emitter || (ended && open_.empty())) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
-        if (is_of_real_producer(event)) return;
+        if (is_from_real_producer(event)) return;
         open_.insert_or_assign(Key(producer, invoked->send),
                                Send{.invoked_at = event.id,
                                     .invoked = event.at,
@@ -101,21 +101,21 @@ void SendsEnd::on_event(const Events& event) {
 /// Stores the partition of a failed batch in each send of that batch. We cannot use the Ledger for
 /// this, because it knows a send's partition only if the application chose the partition or the
 /// batch was sent.
-void SendsEnd::note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event) {
+void SendsEnd::note_partition(const model::ProducerBatchFailed& payload, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "send") continue;
         const std::string producer(trace_.name(subject.name));
         const auto last = open_.lower_bound(Key(producer, subject.end));
         for (auto each = open_.lower_bound(Key(producer, subject.begin)); each != last; ++each)
-            each->second.failed_in = fact.partition;
+            each->second.failed_in = payload.partition;
     }
 }
 
-void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
+void SendsEnd::check_progress(const model::SendEnded& event, Late send) {
     const ProducerSetup* setup = setup_.producer(send.producer);
     if (!setup || !setup->transactional_id.empty()) return;
-    if (fact.outcome == model::SendOutcome::kOk) {
-        progress_.insert_or_assign({send.producer, std::string(fact.partition)}, clock_.now());
+    if (event.outcome == model::SendOutcome::kOk) {
+        progress_.insert_or_assign({send.producer, std::string(event.partition)}, clock_.now());
         return;
     }
     // A failed send does not report its partition, so we use the producer's latest progress in any
@@ -161,8 +161,8 @@ std::optional<sim::Duration> SendsEnd::time_to_start(const ProducerSetup& produc
     // A transaction that does not end is a matter of liveness.transactions-close.
     if (!recovered_at_ || !process.alive || process.paused ||
         in_transaction_.contains(producer.transactional_id) || run.white_box().metadata_lost() ||
-        why_producer_is_refused(producer, run) ||
-        run.access_refusals().why_refused(producer.name, processes_) ||
+        why_producer_is_rejected(producer, run) ||
+        run.access_rejections().why_rejected(producer.name, processes_) ||
         !std::ranges::all_of(run.partitions(), is_usable))
         return std::nullopt;
     return clock_.now() - std::max(*recovered_at_, process.starts.back());
@@ -215,7 +215,7 @@ Findings SendsEnd::finish(const RunState& run) {
         // wait until they expire. Only new sends fail at once.
         // Source: Metadata.handleMetadataResponse.
         const sim::Instant since = each.send.invoked + each.took - kTimeToResume;
-        if (run.access_refusals().why_refused(each.producer, processes_, since)) continue;
+        if (run.access_rejections().why_rejected(each.producer, processes_, since)) continue;
         const state::Sends& sends = run.ledger().sends();
         const state::SendRef send = sends.find(each.send.value);
         const std::uint32_t number = send.known() ? sends.at(send).partition : state::kNoNumber;

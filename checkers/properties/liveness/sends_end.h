@@ -11,7 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -42,7 +42,7 @@ public:
         : trace_(trace), setup_(setup), clock_(clock), processes_(processes) {}
 
     void on_event(const Events& event);
-    bool takes_run(const sim::Event& run) const { return is_of_real_producer(run); }
+    bool takes_run(const sim::Event& run) const { return is_from_real_producer(run); }
     Findings finish(const RunState& run) override;
     /// Returns true if a transactional producer has no id, and it is too early to call it stuck.
     bool is_pending(const RunState& run) const override;
@@ -74,12 +74,12 @@ private:
 
     /// Returns true if the event comes from a real producer, as opposed to a simulated one. The
     /// distinction matters because we do not know the timeouts of real producers.
-    bool is_of_real_producer(const sim::Event& event) const;
+    bool is_from_real_producer(const sim::Event& event) const;
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;
     sim::Duration took(const std::string& producer, const Send& send) const;
-    void note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event);
-    void check_progress(const model::SendEnded& fact, Late send);
+    void note_partition(const model::ProducerBatchFailed& payload, const sim::Event& event);
+    void check_progress(const model::SendEnded& event, Late send);
     void note_start(const Events& event);
     /// Returns how long a producer has been able to get its id. Returns std::nullopt if something
     /// has hindered it since the event `since`.

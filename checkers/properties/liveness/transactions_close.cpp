@@ -31,19 +31,19 @@ void TransactionsClose::on_event(const Events& event) {
     }
 }
 
-void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim::Event& event) {
-    Known& known = known_[fact.producer_id];
-    std::deque<Known>& before = before_[fact.producer_id];
+void TransactionsClose::on(const model::TransactionStateChanged& payload, const sim::Event& event) {
+    Known& known = known_[payload.producer_id];
+    std::deque<Known>& before = before_[payload.producer_id];
     if (!known.id.empty()) before.push_back(known);
     if (before.size() > kEarlierStatesKept) before.pop_front();
     const bool was_in_flight = known.is_under_way();
-    known.id = fact.transactional_id;
-    known.state = fact.to;
-    known.epoch = fact.producer_epoch;
-    known.timeout = sim::Duration::milliseconds(fact.timeout_ms);
+    known.id = payload.transactional_id;
+    known.state = payload.to;
+    known.epoch = payload.producer_epoch;
+    known.timeout = sim::Duration::milliseconds(payload.timeout_ms);
     known.changed_at = event.id;
     if (!was_in_flight) known.since = event.at;
-    known.partitions = names_in(fact.partitions);
+    known.partitions = names_in(payload.partitions);
 }
 
 /// After a change of the coordinator, the new coordinator's log can be missing the latest state
@@ -66,7 +66,7 @@ bool TransactionsClose::is_overdue(const Known& known) const {
 }
 
 std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
-    std::uint32_t partition, const state::Logs::OpenedTransaction& open) const {
+    std::uint32_t partition, const state::WrittenBatches::OpenedTransaction& open) const {
     const state::WrittenBatch& batch = ledger_.logs().written()[open.opened_by];
     const std::string& name = ledger_.partition_name(partition);
     const Known* known = sim::lookup(known_, batch.producer_id);
@@ -101,7 +101,7 @@ Findings TransactionsClose::finish(const RunState& run) {
     for (std::uint32_t i = 0; i < partitions.size(); ++i) {
         opened += std::ssize(partitions[i].transactions);
         if (partitions[i].topic_deletion()) continue;
-        for (const state::Logs::OpenedTransaction& each : partitions[i].transactions) {
+        for (const state::WrittenBatches::OpenedTransaction& each : partitions[i].transactions) {
             if (each.marker != kNoNumber) continue;
             open += 1;
             if (const auto found = judge(i, each)) add(*found);

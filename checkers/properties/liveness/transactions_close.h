@@ -13,7 +13,7 @@
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -62,11 +62,11 @@ private:
         sim::EventId written{0};
     };
 
-    void on(const model::TransactionStateChanged& fact, const sim::Event& event);
+    void on(const model::TransactionStateChanged& payload, const sim::Event& event);
     void forget_truncated();
     bool is_overdue(const Known& known) const;
     std::optional<Hanging> judge(std::uint32_t partition,
-                                 const state::Logs::OpenedTransaction& open) const;
+                                 const state::WrittenBatches::OpenedTransaction& open) const;
     Findings seen_by_reader(const RunState& run) const;
     void tell(PropertyVerdict& verdict, const Hanging& hanging) const;
 

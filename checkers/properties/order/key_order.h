@@ -7,7 +7,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/ledger_property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -24,7 +24,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAfterSearch; }
+    Decides decides() const override { return Decides::kAfterSearch; }
 
 private:
     /// For each topic, the times at which its partitions were created.

@@ -51,7 +51,7 @@ public:
         }
         ledger_.sends().for_each([&](SendRef ref) {
             const Send send = ledger_.sends().at(ref);
-            compare_told(ref, send);
+            compare_reported(ref, send);
             compare_written(ref, send);
         });
     }
@@ -87,7 +87,7 @@ private:
              .other_read_span = found.other_read_span});
     }
 
-    void compare_told(SendRef ref, const Send& send) {
+    void compare_reported(SendRef ref, const Send& send) {
         if (!send.ok() || send.offset == state::kNoOffset || send.partition == kNoNumber) return;
         const auto row = ledger_.record_index().offsets(send.partition).find(send.offset);
         if (!row || row->read_span == kNoNumber || row->send == ref) return;

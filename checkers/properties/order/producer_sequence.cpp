@@ -50,40 +50,42 @@ ProducerSequence::Log ProducerSequence::log_of(const sim::Event& event, std::str
             std::string(topic_id), broker};
 }
 
-void ProducerSequence::rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event) {
-    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
-    for (std::size_t i = 0; i < fact.producer_ids.size(); ++i) {
-        producers.insert_or_assign(fact.producer_ids[i], Batch{.base = fact.at,
-                                                               .epoch = fact.producer_epochs.at(i),
-                                                               .first = fact.last_sequences.at(i),
-                                                               .count = 1,
-                                                               .event = event.id});
+void ProducerSequence::rebuild(const model::ProducerStatesRebuilt& payload,
+                               const sim::Event& event) {
+    Producers& producers = logs_[log_of(event, payload.topic_id, payload.broker)];
+    for (std::size_t i = 0; i < payload.producer_ids.size(); ++i) {
+        producers.insert_or_assign(payload.producer_ids[i],
+                                   Batch{.base = payload.at,
+                                         .epoch = payload.producer_epochs.at(i),
+                                         .first = payload.last_sequences.at(i),
+                                         .count = 1,
+                                         .event = event.id});
     }
 }
 
-void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event& event) {
-    const Log log = log_of(event, fact.topic_id, fact.broker);
-    const Batch now{.base = fact.base,
-                    .epoch = fact.producer_epoch.value_or(0),
-                    .first = *fact.base_sequence,
-                    .count = fact.end - fact.base,
+void ProducerSequence::append(const model::BatchAppended& payload, const sim::Event& event) {
+    const Log log = log_of(event, payload.topic_id, payload.broker);
+    const Batch now{.base = payload.base,
+                    .epoch = payload.producer_epoch.value_or(0),
+                    .first = *payload.base_sequence,
+                    .count = payload.end - payload.base,
                     .event = event.id};
     batches_ += 1;
-    const auto [last, is_first] = logs_[log].try_emplace(*fact.producer_id, now);
+    const auto [last, is_first] = logs_[log].try_emplace(*payload.producer_id, now);
     const Batch before = std::exchange(last->second, now);
     // Replicated batches are not checked, because a follower may copy a log that has already been
     // compacted.
-    if (!is_first && fact.origin != model::AppendedBy::kReplication) {
+    if (!is_first && payload.origin != model::AppendedBy::kReplication) {
         const std::int64_t next = (before.first + before.count) % kSequences;
         if (now.epoch < before.epoch) {
             violate(log, fmt::format("an epoch of at least {}", before.epoch), before, now,
-                    *fact.producer_id);
+                    *payload.producer_id);
         } else if (now.epoch > before.epoch && now.first != 0) {
             violate(log, fmt::format("sequence number 0 in epoch {}", now.epoch), before, now,
-                    *fact.producer_id);
+                    *payload.producer_id);
         } else if (now.epoch == before.epoch && now.first != next) {
             violate(log, fmt::format("sequence number {} in epoch {}", next, now.epoch), before,
-                    now, *fact.producer_id);
+                    now, *payload.producer_id);
         }
     }
 }
@@ -103,11 +105,15 @@ void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
 
 /// Handles a transaction marker. If the marker has a higher epoch, the sequence numbers restart at
 /// 0.
-void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event) {
-    const Batch marker{
-        .base = fact.base, .epoch = fact.producer_epoch, .first = 0, .count = 0, .event = event.id};
-    Producers& producers = logs_[log_of(event, fact.topic_id, fact.broker)];
-    Batch& last = producers.try_emplace(fact.producer_id, marker).first->second;
+void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& payload,
+                                   const sim::Event& event) {
+    const Batch marker{.base = payload.base,
+                       .epoch = payload.producer_epoch,
+                       .first = 0,
+                       .count = 0,
+                       .event = event.id};
+    Producers& producers = logs_[log_of(event, payload.topic_id, payload.broker)];
+    Batch& last = producers.try_emplace(payload.producer_id, marker).first->second;
     if (last.epoch < marker.epoch) last = marker;
 }
 

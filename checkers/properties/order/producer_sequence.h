@@ -10,7 +10,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -40,7 +40,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
 
 private:
     struct Batch {
@@ -53,10 +53,10 @@ private:
     using Producers = std::map<std::int64_t, Batch>;  // The last batch of each producer id.
     using Log = std::tuple<std::string, std::string, std::int32_t>;  // Partition, topic id, broker.
 
-    void append(const model::BatchAppended& fact, const sim::Event& event);
-    void rebuild(const model::ProducerStatesRebuilt& fact, const sim::Event& event);
+    void append(const model::BatchAppended& payload, const sim::Event& event);
+    void rebuild(const model::ProducerStatesRebuilt& payload, const sim::Event& event);
     void follow_lower_epoch(const model::BatchAppended& marker, const sim::Event& event);
-    void raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event);
+    void raise_epoch(const model::TxnMarkerAppended& payload, const sim::Event& event);
     Log log_of(const sim::Event& event, std::string_view topic_id, std::int32_t broker) const;
     void violate(const Log& log, std::string expected, const Batch& before, const Batch& now,
                  std::int64_t producer);

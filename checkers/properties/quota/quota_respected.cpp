@@ -110,7 +110,7 @@ void QuotaRespected::check_rate(const Events& event, const Node& node, const Quo
     const sim::Duration all = charge.window * charge.windows;
     const std::int64_t recent = usage.after(charge.clock - all);
     const std::int64_t older = usage.after(charge.clock - all - charge.window);
-    if (!charge.refused) {
+    if (!charge.rejected) {
         const std::int64_t before = usage.sums.empty() ? 0 : usage.sums.back().second;
         usage.sums.emplace_back(charge.clock, before + charge.amount);
     }
@@ -151,11 +151,11 @@ void QuotaRespected::check_progress(const Events& event, const Node& node, const
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
     const std::tuple client{node, std::string(charge.user), std::string(charge.client_id)};
     const sim::Duration longest = charge.window * charge.windows + charge.window;
-    if (!charge.refused || charge.amount * 1000 / (*quota.value + 1) <= sim::whole_ms(longest)) {
-        refusals_.erase(client);
+    if (!charge.rejected || charge.amount * 1000 / (*quota.value + 1) <= sim::whole_ms(longest)) {
+        rejections_.erase(client);
         return;
     }
-    const auto [first, is_first] = refusals_.try_emplace(client, event.id);
+    const auto [first, is_first] = rejections_.try_emplace(client, event.id);
     if (is_first) return;
     report(event, "gets no records: each fetch is too large for its quota",
            fmt::format("some records, with {}={} of {}", charge.key, *quota.value, quota.entity),

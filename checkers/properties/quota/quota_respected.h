@@ -11,7 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/property_table.h"
 #include "checkers/properties/property.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -37,7 +37,7 @@ public:
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
     /// Returns true while a client is throttled, so that the run continues. The time that a client
     /// gets to catch up starts only after the throttling ends.
     bool is_pending(const RunState& run) const override { return run.now() < throttled_until_; }
@@ -90,7 +90,7 @@ private:
     std::map<std::tuple<Node, sim::HostId, sim::Port>, Connection> connections_;
     /// Tracks the clients whose fetches keep being rejected as too large for their quota. The value
     /// is the first rejected fetch of the current series.
-    std::map<std::tuple<Node, std::string, std::string>, sim::EventId> refusals_;
+    std::map<std::tuple<Node, std::string, std::string>, sim::EventId> rejections_;
     sim::Instant throttled_until_ = sim::Instant::origin();
     Findings findings_{.property = Property::kQuotaRespected};
 };

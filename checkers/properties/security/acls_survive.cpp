@@ -7,13 +7,13 @@
 namespace assize::checkers {
 
 void AclsSurvive::on_event(const Events& event) {
-    if (const auto* told = event.as<model::SecurityChangeAcknowledged>()) {
-        if (told->kind == "quota") return;
-        acknowledged_.push_back({told->kind == "acl", std::string(told->name),
-                                 std::string(told->resource), told->removed, event.id});
-    } else if (const auto* refused = event.as<model::MetadataRefused>()) {
-        if (!refused->is_about_acl) return;
-        report(event, "stopped at a committed record: " + refused->why, "a node that applies it",
+    if (const auto* reported = event.as<model::SecurityChangeAcknowledged>()) {
+        if (reported->kind == "quota") return;
+        acknowledged_.push_back({reported->kind == "acl", std::string(reported->name),
+                                 std::string(reported->resource), reported->removed, event.id});
+    } else if (const auto* rejected = event.as<model::MetadataRejected>()) {
+        if (!rejected->is_about_acl) return;
+        report(event, "stopped at a committed record: " + rejected->why, "a node that applies it",
                {{log_.last_change(INT64_MAX).decided_at, "the last change"}});
     } else if (const auto* loaded = event.as<model::SecurityLoaded>()) {
         const SecurityLog::Change last = log_.last_change(loaded->end);

@@ -20,14 +20,14 @@ namespace assize::checkers {
 class AclsSurvive final : public SecurityProperty {
 public:
     using Events =
-        EventOf<model::SecurityLoaded, model::SecurityChangeAcknowledged, model::MetadataRefused>;
+        EventOf<model::SecurityLoaded, model::SecurityChangeAcknowledged, model::MetadataRejected>;
 
     explicit AclsSurvive(const RunState& run)
         : SecurityProperty(Property::kAclsSurvive, "ACLs or SCRAM credentials", run) {}
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kOnlyAtTheEnd; }
+    Decides decides() const override { return Decides::kOnlyAtTheEnd; }
 
 private:
     struct Acknowledged {

@@ -2,13 +2,13 @@
 
 #include <fmt/format.h>
 
-#include "checkers/properties/security/access_refusals.h"
+#include "checkers/properties/security/access_rejections.h"
 
 namespace assize::checkers {
 
-template <class Fact>
-Authenticated::Connection* Authenticated::find(const Fact& fact, const Events& event) {
-    return sim::lookup(connections_, link_of(fact, event));
+template <class Payload>
+Authenticated::Connection* Authenticated::find(const Payload& payload, const Events& event) {
+    return sim::lookup(connections_, link_of(payload, event));
 }
 
 void Authenticated::on_event(const Events& event) {
@@ -39,36 +39,37 @@ void Authenticated::on_event(const Events& event) {
     }
 }
 
-void Authenticated::on(const model::CertificateAccepted& fact, const Events& event) {
+void Authenticated::on(const model::CertificateAccepted& payload, const Events& event) {
     findings_.exposure["certificates"] += 1;
-    if (fact.clock_ms < fact.not_before_ms || fact.clock_ms > fact.not_after_ms) {
+    if (payload.clock_ms < payload.not_before_ms || payload.clock_ms > payload.not_after_ms) {
         report(event,
-               fmt::format("accepted the certificate {} at {}", fact.subject,
-                           date_text(fact.clock_ms)),
+               fmt::format("accepted the certificate {} at {}", payload.subject,
+                           date_text(payload.clock_ms)),
                fmt::format("a failed handshake: it is valid from {} to {}",
-                           date_text(fact.not_before_ms), date_text(fact.not_after_ms)));
+                           date_text(payload.not_before_ms), date_text(payload.not_after_ms)));
     }
-    Connection* connection = fact.of_client ? find(fact, event) : nullptr;
+    Connection* connection = payload.of_client ? find(payload, event) : nullptr;
     if (!connection) return;
     connection->needs_certificate = false;
-    if (!connection->needs_login) connection->principal = fact.principal;
+    if (!connection->needs_login) connection->principal = payload.principal;
 }
 
-void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
+void Authenticated::on(const model::LoginAccepted& payload, const Events& event) {
     findings_.exposure["logins"] += 1;
-    Connection* connection = find(fact, event);
+    Connection* connection = find(payload, event);
     // If the connection is unknown, we report a violation later, at its first request.
     if (!connection) return;
-    const std::string principal = fmt::format("User:{}", fact.user);
-    const std::string what = fmt::format("accepted a login of {} by {}", principal, fact.mechanism);
+    const std::string principal = fmt::format("User:{}", payload.user);
+    const std::string what =
+        fmt::format("accepted a login of {} by {}", principal, payload.mechanism);
     if (connection->logged_in && connection->principal != principal) {
         report(event, what + " on a connection of " + connection->principal,
                "a failed login: a connection keeps its principal",
                {{connection->changed_at, "the first login"}});
-    } else if (!fact.nonce_returned.ends_with(fact.nonce_sent)) {
+    } else if (!payload.nonce_returned.ends_with(payload.nonce_sent)) {
         report(event, what + " with a nonce that it had not sent",
                "a failed login: the last message of SCRAM must have the server's nonce");
-    } else if (!has_credential(fact, *connection, event)) {
+    } else if (!has_credential(payload, *connection, event)) {
         report(event, what + " with a credential that it does not have", "a failed login");
     }
     connection->principal = principal;
@@ -77,55 +78,57 @@ void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
     connection->changed_at = event.id;
 }
 
-bool Authenticated::has_credential(const model::LoginAccepted& fact, const Connection& connection,
-                                   const Events& event) {
-    const auto offer = offers_.extract({fact.peer, fact.peer_port});
+bool Authenticated::has_credential(const model::LoginAccepted& payload,
+                                   const Connection& connection, const Events& event) {
+    const auto offer = offers_.extract({payload.peer, payload.peer_port});
     const auto is_offered = [&](std::uint32_t credential) {
         return !offer ||
-               (offer.mapped().user == fact.user && offer.mapped().credential == credential);
+               (offer.mapped().user == payload.user && offer.mapped().credential == credential);
     };
-    if (fact.mechanism == "PLAIN") {
+    if (payload.mechanism == "PLAIN") {
         const auto set =
-            passwords_.find({event.emitter->process, connection.port, std::string(fact.user)});
+            passwords_.find({event.emitter->process, connection.port, std::string(payload.user)});
         return set != passwords_.end() && is_offered(set->second);
     }
     const SecurityLog::Entry* newest = nullptr;
     const std::int64_t end = log_.node(*event.emitter).applied_end;
     for (const SecurityLog::Entry& each : log_.entries()) {
-        if (each.is_acl || each.principal != fact.user || each.resource != fact.mechanism) continue;
+        if (each.is_acl || each.principal != payload.user || each.resource != payload.mechanism)
+            continue;
         if (each.is_in(connection.earliest_end, end) && is_offered(each.fingerprint))
             newest = &each;
     }
     if (newest && newest->removed) {
-        report_stale(event, fmt::format("accepted the old password of User:{}", fact.user),
+        report_stale(event, fmt::format("accepted the old password of User:{}", payload.user),
                      *newest->removed);
     }
     return newest != nullptr;
 }
 
-void Authenticated::on(const model::RequestAdmitted& fact, const Events& event) {
-    const Connection* connection = find(fact, event);
-    const auto refuse = [&](const std::string& why) {
-        report(event, fmt::format("served {} for {} {}", fact.api, fact.principal, why),
+void Authenticated::on(const model::RequestAdmitted& payload, const Events& event) {
+    const Connection* connection = find(payload, event);
+    const auto reject = [&](const std::string& why) {
+        report(event, fmt::format("served {} for {} {}", payload.api, payload.principal, why),
                "a closed connection, and no effect of the request",
                {{connection ? connection->changed_at : sim::EventId(0),
                  "the state of the connection"}});
     };
-    if (!connection) return refuse("on a connection that it had not accepted");
-    if (connection->has_failed) return refuse("after a failed login");
-    if (connection->needs_certificate) return refuse("without the certificate that it requires");
+    if (!connection) return reject("on a connection that it had not accepted");
+    if (connection->has_failed) return reject("after a failed login");
+    if (connection->needs_certificate) return reject("without the certificate that it requires");
     if (connection->needs_login && !connection->logged_in) {
-        if (fact.api != "ApiVersions" && !fact.api.starts_with("Sasl")) refuse("without a login");
+        if (payload.api != "ApiVersions" && !payload.api.starts_with("Sasl"))
+            reject("without a login");
         return;
     }
-    if (fact.principal != connection->principal)
-        return refuse("on a connection of " + connection->principal);
+    if (payload.principal != connection->principal)
+        return reject("on a connection of " + connection->principal);
     if (!connection->logged_in || connection->lifetime <= sim::Duration::zero()) return;
     // Tolerate an excess of one eighth of the session lifetime, because the node measures the
     // lifetime with its own clock, which may drift.
     const sim::Duration age = event.at - *connection->logged_in;
-    if (age - connection->lifetime > connection->lifetime / 8 && !fact.api.starts_with("Sasl")) {
-        refuse(fmt::format("{} ms after its login, with connections.max.reauth.ms={}",
+    if (age - connection->lifetime > connection->lifetime / 8 && !payload.api.starts_with("Sasl")) {
+        reject(fmt::format("{} ms after its login, with connections.max.reauth.ms={}",
                            sim::whole_ms(age), sim::whole_ms(connection->lifetime)));
     }
 }

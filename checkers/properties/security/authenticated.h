@@ -51,13 +51,13 @@ private:
         std::uint32_t credential;
     };
 
-    void on(const model::CertificateAccepted& fact, const Events& event);
-    void on(const model::LoginAccepted& fact, const Events& event);
-    void on(const model::RequestAdmitted& fact, const Events& event);
-    bool has_credential(const model::LoginAccepted& fact, const Connection& connection,
+    void on(const model::CertificateAccepted& payload, const Events& event);
+    void on(const model::LoginAccepted& payload, const Events& event);
+    void on(const model::RequestAdmitted& payload, const Events& event);
+    bool has_credential(const model::LoginAccepted& payload, const Connection& connection,
                         const Events& event);
-    template <class Fact>
-    Connection* find(const Fact& fact, const Events& event);
+    template <class Payload>
+    Connection* find(const Payload& payload, const Events& event);
 
     std::map<Link, Connection> connections_;
     std::map<std::pair<sim::HostId, sim::Port>, Offer> offers_;

@@ -12,9 +12,9 @@ namespace {
 
 constexpr std::size_t kSendersKept = 4096;
 
-std::string decision_text(const model::AccessDecided& fact) {
-    return fmt::format("{} {} {}", fact.allowed ? "allowed" : "denied", fact.principal,
-                       right_text(fact.operation, fact.resource_type, fact.resource));
+std::string decision_text(const model::AccessDecided& event) {
+    return fmt::format("{} {} {}", event.allowed ? "allowed" : "denied", event.principal,
+                       right_text(event.operation, event.resource_type, event.resource));
 }
 
 }  // namespace
@@ -50,104 +50,107 @@ void Authorized::on_event(const Events& event) {
     }
 }
 
-void Authorized::on(const model::RequestAdmitted& fact, const Events& event) {
-    const auto found = requests_.find(link_of(fact, event));
+void Authorized::on(const model::RequestAdmitted& payload, const Events& event) {
+    const auto found = requests_.find(link_of(payload, event));
     if (found == requests_.end()) return;  // security.authenticated reports this case.
     Request& request = found->second;
-    const bool is_new = request.api != fact.api || request.principal != fact.principal;
+    const bool is_new = request.api != payload.api || request.principal != payload.principal;
     request.admitted_at = event.id;
     request.allowed.clear();
     request.denied_at = sim::EventId(0);
     if (!is_new) return;
-    request.api = fact.api;
-    request.principal = fact.principal;
-    is_past_bootstrap_ = is_past_bootstrap_ || fact.api == "Envelope" || fact.api.ends_with("Acls");
+    request.api = payload.api;
+    request.principal = payload.principal;
+    is_past_bootstrap_ =
+        is_past_bootstrap_ || payload.api == "Envelope" || payload.api.ends_with("Acls");
     // Treat a Metadata request like CreateTopics, because it can make the broker create a missing
     // topic on behalf of the client.
-    const std::string api = fact.api == "Metadata" ? "CreateTopics" : request.api;
+    const std::string api = payload.api == "Metadata" ? "CreateTopics" : request.api;
     forwardable_.emplace(host_of(event), api, request.principal);
 }
 
-void Authorized::on(const model::AccessDecided& fact, const Events& event) {
+void Authorized::on(const model::AccessDecided& payload, const Events& event) {
     decisions_ += 1;
-    const auto found = requests_.find(link_of(fact, event));
+    const auto found = requests_.find(link_of(payload, event));
     if (found == requests_.end())
-        return report(event, decision_text(fact) + " without a request", "a request before it");
+        return report(event, decision_text(payload) + " without a request", "a request before it");
     Request& request = found->second;
-    const bool is_own_topic = check_principal(fact, request, event);
+    const bool is_own_topic = check_principal(payload, request, event);
     std::int64_t& end = ends_[{event.emitter->process, event.emitter->incarnation, request.port}];
     const std::int64_t applied = log_.node(*event.emitter).applied_end;
-    if (fact.metadata_end < end || fact.metadata_end > applied) {
+    if (payload.metadata_end < end || payload.metadata_end > applied) {
         report(event,
-               fmt::format("{} by the metadata below offset {}", decision_text(fact),
-                           fact.metadata_end),
+               fmt::format("{} by the metadata below offset {}", decision_text(payload),
+                           payload.metadata_end),
                fmt::format("an offset from {}, of its last decision, to {}, which it has applied",
                            end, applied));
     }
-    end = fact.metadata_end;
-    check_answer(fact, event);
-    if (!fact.allowed) request.denied_at = event.id;
-    if (!fact.allowed || fact.question == model::AccessQuestion::kAnyOfType) return;
+    end = payload.metadata_end;
+    check_response(payload, event);
+    if (!payload.allowed) request.denied_at = event.id;
+    if (!payload.allowed || payload.question == model::AccessQuestion::kAnyOfType) return;
     if (!is_own_topic)
         return request.allowed.push_back(
-            {fact.operation, fact.resource_type, std::string(fact.resource)});
+            {payload.operation, payload.resource_type, std::string(payload.resource)});
     for (const char* topic : {"__consumer_offsets", "__transaction_state"})
-        request.allowed.push_back({fact.operation, model::AclResource::kTopic, topic});
+        request.allowed.push_back({payload.operation, model::AclResource::kTopic, topic});
 }
 
-bool Authorized::check_principal(const model::AccessDecided& fact, const Request& request,
+bool Authorized::check_principal(const model::AccessDecided& payload, const Request& request,
                                  const Events& event) {
-    const auto refuse = [&](const std::string& whose, std::string expected) {
-        report(event, fmt::format("{} for a {} request {}", decision_text(fact), fact.api, whose),
+    const auto reject = [&](const std::string& whose, std::string expected) {
+        report(event,
+               fmt::format("{} for a {} request {}", decision_text(payload), payload.api, whose),
                std::move(expected), {{request.admitted_at, "the request"}});
     };
-    if (request.api != "Envelope" || fact.api == "Envelope") {
-        if (fact.principal != request.principal)
-            refuse("of " + request.principal, "a decision about the principal of the connection");
+    if (request.api != "Envelope" || payload.api == "Envelope") {
+        if (payload.principal != request.principal)
+            reject("of " + request.principal, "a decision about the principal of the connection");
     } else if (!request.has({model::AclAction::kClusterAction, model::AclResource::kCluster})) {
-        refuse("that " + request.principal + " forwarded", "ClusterAction for the Envelope first");
+        reject("that " + request.principal + " forwarded", "ClusterAction for the Envelope first");
     } else if (!forwardable_.contains(
-                   {fact.peer, std::string(fact.api), std::string(fact.principal)})) {
-        if (fact.api == "CreateTopics" && fact.principal == request.principal) return true;
-        refuse("that another principal sent",
+                   {payload.peer, std::string(payload.api), std::string(payload.principal)})) {
+        if (payload.api == "CreateTopics" && payload.principal == request.principal) return true;
+        reject("that another principal sent",
                "a decision about the client of the forwarding broker");
     }
     return false;
 }
 
-void Authorized::check_answer(const model::AccessDecided& fact, const Events& event) {
+void Authorized::check_response(const model::AccessDecided& payload, const Events& event) {
     const SecurityLog::Node& node = log_.node(*event.emitter);
-    if (node.super_users.contains(fact.principal) && fact.allowed) return;
+    if (node.super_users.contains(payload.principal) && payload.allowed) return;
     if (const SecurityLog::Change& last = node.last_before_start;
-        fact.metadata_end <= last.offset) {
+        payload.metadata_end <= last.offset) {
         return report(
-            event, decision_text(fact) + " before it had loaded the ACLs",
+            event, decision_text(payload) + " before it had loaded the ACLs",
             fmt::format("no decision before it has applied offset {} of the metadata log",
                         last.offset),
             {{last.decided_at, "committed before the start"}, {node.started_at, "the start"}});
     }
-    const SecurityLog::Answer right = log_.answer(fact, node, fact.metadata_end);
-    if (right.allowed != fact.allowed) {
+    const SecurityLog::Response right = log_.respond(payload, node, payload.metadata_end);
+    if (right.allowed != payload.allowed) {
         const std::string why =
             right.acl        ? "the ACL " + right.acl->text()
             : right.has_acls ? "the resource has ACLs, and none allows it"
-            : node.super_users.contains(fact.principal)
+            : node.super_users.contains(payload.principal)
                 ? "super.users"
                 : fmt::format("allow.everyone.if.no.acl.found={}", node.allows_everyone);
-        return report(event, decision_text(fact),
+        return report(event, decision_text(payload),
                       fmt::format("{}: {}", right.allowed ? "allowed" : "denied", why),
                       {{right.acl ? right.acl->added.decided_at : sim::EventId(0), "the ACL"}});
     }
     // The decision is correct for the ACLs that the node has applied. However, a newer committed
     // record may have revoked the access. We search for such a record.
     const SecurityLog::Change* revocation = nullptr;
-    for (auto each = log_.changes().rbegin(); fact.allowed && each != log_.changes().rend();
+    for (auto each = log_.changes().rbegin(); payload.allowed && each != log_.changes().rend();
          ++each) {
-        if (each->offset < fact.metadata_end || log_.answer(fact, node, each->offset + 1).allowed)
+        if (each->offset < payload.metadata_end ||
+            log_.respond(payload, node, each->offset + 1).allowed)
             break;
         revocation = &*each;
     }
-    if (revocation) report_stale(event, decision_text(fact), *revocation);
+    if (revocation) report_stale(event, decision_text(payload), *revocation);
 }
 
 void Authorized::on_effect(const Events& event) {

@@ -63,13 +63,13 @@ private:
         bool has(const Right& right) const;
     };
 
-    void on(const model::RequestAdmitted& fact, const Events& event);
-    void on(const model::AccessDecided& fact, const Events& event);
+    void on(const model::RequestAdmitted& payload, const Events& event);
+    void on(const model::AccessDecided& payload, const Events& event);
     /// Checks that the decision is about the correct principal. Returns true if a broker is
     /// creating a topic with its own principal.
-    bool check_principal(const model::AccessDecided& fact, const Request& request,
+    bool check_principal(const model::AccessDecided& payload, const Request& request,
                          const Events& event);
-    void check_answer(const model::AccessDecided& fact, const Events& event);
+    void check_response(const model::AccessDecided& payload, const Events& event);
     void on_effect(const Events& event);
     void on_administration(const Events& event);
     /// Checks that an effect was authorized, and reports a violation if it was not. Some request to

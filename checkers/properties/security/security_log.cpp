@@ -8,7 +8,7 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr std::size_t kAnswersKept = 10'000;
+constexpr std::size_t kResponsesKept = 10'000;
 
 bool is_about_resource(const SecurityLog::Entry& acl, std::string_view name) {
     if (acl.pattern == model::AclPattern::kPrefixed) return name.starts_with(acl.resource);
@@ -47,10 +47,10 @@ std::string SecurityLog::Entry::text() const {
 }
 
 void SecurityLog::on_event(const Events& event) {
-    const auto decide = [&](const auto& fact, bool removes, Entry record) {
-        record.added = {.offset = fact.offset, .decided_at = event.id};
+    const auto decide = [&](const auto& payload, bool removes, Entry record) {
+        record.added = {.offset = payload.offset, .decided_at = event.id};
         if (removes) record.removed = record.added;
-        decided_.insert_or_assign({fact.offset, fact.epoch}, std::move(record));
+        decided_.insert_or_assign({payload.offset, payload.epoch}, std::move(record));
     };
     if (!event.emitter) return;
     if (const auto* applied = event.as<model::MetadataApplied>()) {
@@ -137,11 +137,11 @@ SecurityLog::Change SecurityLog::last_change(std::int64_t end) const {
     return next == changes_.begin() ? Change() : *std::prev(next);
 }
 
-SecurityLog::Answer SecurityLog::answer(const model::AccessDecided& question, const Node& node,
-                                        std::int64_t end) const {
+SecurityLog::Response SecurityLog::respond(const model::AccessDecided& question, const Node& node,
+                                           std::int64_t end) const {
     if (node.super_users.contains(question.principal)) return {true};
     const auto about = [&](std::string_view name) {
-        Answer found = by_acls(question, name, end);
+        Response found = by_acls(question, name, end);
         found.allowed = found.has_acls ? found.allowed : node.allows_everyone;
         return found;
     };
@@ -149,23 +149,23 @@ SecurityLog::Answer SecurityLog::answer(const model::AccessDecided& question, co
     // The question is whether the principal may access any resource of the type. Kafka first checks
     // a dummy resource whose name is literally "hardcode". It then checks one matching resource for
     // each Allow ACL.
-    const Answer first = about("hardcode");
+    const Response first = about("hardcode");
     for (const Entry& acl : entries_) {
         if (first.allowed) break;
         if (!acl.allows || !acl.is_in(end, end) || !is_about_asker(acl, question)) continue;
         const bool is_one = acl.pattern == model::AclPattern::kLiteral && acl.resource != "*";
-        const Answer found = about(is_one ? acl.resource : acl.resource + '\0');
+        const Response found = about(is_one ? acl.resource : acl.resource + '\0');
         if (found.allowed && acl.type == question.resource_type) return found;
     }
     return first;
 }
 
-SecurityLog::Answer SecurityLog::by_acls(const model::AccessDecided& question,
-                                         std::string_view name, std::int64_t end) const {
+SecurityLog::Response SecurityLog::by_acls(const model::AccessDecided& question,
+                                           std::string_view name, std::int64_t end) const {
     Question key{last_change(end).offset, question.operation, question.resource_type, name,
                  question.principal,      question.host};
-    if (const auto known = answers_.find(key); known != answers_.end()) return known->second;
-    Answer found{false};
+    if (const auto known = responses_.find(key); known != responses_.end()) return known->second;
+    Response found{false};
     for (const Entry& acl : entries_) {
         if (!acl.is_acl || acl.type != question.resource_type || !acl.is_in(end, end)) continue;
         if (!is_about_resource(acl, name)) continue;
@@ -173,8 +173,8 @@ SecurityLog::Answer SecurityLog::by_acls(const model::AccessDecided& question,
         if (is_about_asker(acl, question) && (!found.acl || !acl.allows)) found.acl = &acl;
     }
     found.allowed = found.acl && found.acl->allows;
-    if (answers_.size() >= kAnswersKept) answers_.clear();
-    answers_.emplace(std::move(key), found);
+    if (responses_.size() >= kResponsesKept) responses_.clear();
+    responses_.emplace(std::move(key), found);
     return found;
 }
 

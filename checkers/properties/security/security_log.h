@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 
@@ -74,7 +74,7 @@ public:
         Change last_before_start = {};
     };
     /// The correct result of an authorization check.
-    struct Answer {
+    struct Response {
         bool allowed;
         /// The ACL that determines the result. Null for a super user, or if the default applies.
         const Entry* acl = nullptr;
@@ -84,7 +84,8 @@ public:
 
     void on_event(const Events& event);
 
-    Answer answer(const model::AccessDecided& question, const Node& node, std::int64_t end) const;
+    Response respond(const model::AccessDecided& question, const Node& node,
+                     std::int64_t end) const;
     /// Returns the state of the node that emitted an event. Returns a default-constructed Node if
     /// the process has not emitted any of `Events` since it last started.
     const Node& node(const sim::Emitter& emitter) const;
@@ -105,8 +106,8 @@ private:
     Node& node_of(const Events& event);
     void commit(const model::MetadataApplied& applied, sim::Instant at);
     void commit(Entry record, sim::Instant at);
-    Answer by_acls(const model::AccessDecided& question, std::string_view name,
-                   std::int64_t end) const;
+    Response by_acls(const model::AccessDecided& question, std::string_view name,
+                     std::int64_t end) const;
 
     /// The ACL and credential records that a controller has created but no node has applied yet,
     /// keyed by offset and epoch. If a record removes an ACL or a credential, Entry::removed is
@@ -119,7 +120,7 @@ private:
     std::map<sim::ProcessId, Node> nodes_;
     bool has_authorizer_ = false;
     /// Caches the results of by_acls(), because each request of a client needs the same check.
-    mutable std::map<Question, Answer> answers_;
+    mutable std::map<Question, Response> responses_;
 };
 
 /// Returns a text such as "Write on Topic:orders".

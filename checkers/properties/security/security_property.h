@@ -22,15 +22,16 @@ public:
         : run_(run), log_(run.security()), findings_{.property = property, .lacks = lacks} {}
 
     Findings finish(const RunState& run) override;
-    Answers answers() const override { return Answers::kAtOnce; }
+    Decides decides() const override { return Decides::kAtOnce; }
 
 protected:
     /// Identifies a connection by the node's process and incarnation, and by the client's host and
     /// port.
     using Link = std::tuple<sim::ProcessId, sim::IncarnationId, sim::HostId, sim::Port>;
-    template <class Fact>
-    static Link link_of(const Fact& fact, const sim::Event& event) {
-        return {event.emitter->process, event.emitter->incarnation, fact.peer, fact.peer_port};
+    template <class Payload>
+    static Link link_of(const Payload& payload, const sim::Event& event) {
+        return {event.emitter->process, event.emitter->incarnation, payload.peer,
+                payload.peer_port};
     }
 
     /// Reports that the emitter of `event` did `what` instead of `expected`.

@@ -30,7 +30,7 @@ enum class Breach : std::uint8_t {
     kNotCommitted,  // The transaction was reported as committed, but is aborted.
     kNotAborted,    // The transaction was reported as aborted, but is committed.
     /// The commit was reported as definitely failed, but the transaction is committed.
-    kFalselyRefused,
+    kFalselyRejected,
 };
 
 struct BrokenTransaction {
@@ -46,7 +46,7 @@ struct BrokenTransaction {
 bool is_abandoned_send(SendRef ref, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const state::Send send = ledger.sends().at(ref);
-    if (!send.has_ended || send.told != model::SendOutcome::kInfo) return false;
+    if (!send.has_ended || send.reported != model::SendOutcome::kInfo) return false;
     const ProducerSetup* producer =
         run.setup().producer(ledger.sends().producer_name(ref.producer));
     return producer && producer->is_real &&
@@ -55,14 +55,14 @@ bool is_abandoned_send(SendRef ref, const RunState& run) {
 
 std::optional<Breach> breach_of(const Transaction& transaction, const TransactionTally& tally) {
     if (tally.is_torn()) return Breach::kTorn;
-    if (transaction.is_told(Transaction::End::kCommit) && tally.is_aborted()) {
+    if (transaction.is_reported(Transaction::End::kCommit) && tally.is_aborted()) {
         return Breach::kNotCommitted;
     }
     if (!tally.is_committed()) return std::nullopt;
-    if (transaction.is_told(Transaction::End::kAbort)) return Breach::kNotAborted;
-    const bool is_refused = transaction.asked == Transaction::End::kCommit &&
-                            transaction.outcome == model::TransactionOutcome::kRefused;
-    return is_refused ? std::optional(Breach::kFalselyRefused) : std::nullopt;
+    if (transaction.is_reported(Transaction::End::kAbort)) return Breach::kNotAborted;
+    const bool is_rejected = transaction.asked == Transaction::End::kCommit &&
+                             transaction.outcome == model::TransactionOutcome::kRefused;
+    return is_rejected ? std::optional(Breach::kFalselyRejected) : std::nullopt;
 }
 
 bool is_broken_without_offsets(const Transaction& transaction, TransactionTally tally) {
@@ -75,7 +75,7 @@ bool is_broken_without_offsets(const Transaction& transaction, TransactionTally 
 /// They cannot tell a wrong marker from a broker that returns aborted records.
 bool is_aborted_read(const BrokenTransaction& broken, const Ledger& ledger) {
     return !ledger.sees_nodes() && broken.tally.committed > 0 &&
-           ledger.transactions().all()[broken.number].is_told(Transaction::End::kAbort);
+           ledger.transactions().all()[broken.number].is_reported(Transaction::End::kAbort);
 }
 
 /// Returns the numbers of the transactions that clients alone cannot check, because they wrote to a
@@ -133,8 +133,8 @@ public:
         describe(tally.offset_committed, "committed");
         describe(tally.offset_aborted, "not committed");
         if (transaction_.ended != kNoEvent) {
-            builder_.step(transaction_.ended, told());
-            verdict_.observed += "; its producer was told: " + told();
+            builder_.step(transaction_.ended, reported());
+            verdict_.observed += "; its producer was told: " + reported();
         }
         builder_.close();
     }
@@ -145,12 +145,12 @@ private:
             case Breach::kTorn: return " is only partly committed";
             case Breach::kNotCommitted: return " was reported as committed, but is aborted";
             case Breach::kNotAborted: return " was reported as aborted, but is committed";
-            case Breach::kFalselyRefused: return " was rejected, but is committed";
+            case Breach::kFalselyRejected: return " was rejected, but is committed";
         }
         return "?";
     }
 
-    std::string told() const {
+    std::string reported() const {
         const bool is_commit = transaction_.asked == Transaction::End::kCommit;
         const std::string_view asked = is_commit ? "commit" : "abort";
         std::string text = fmt::format("{} {}", asked, to_string(*transaction_.outcome));

@@ -37,7 +37,8 @@ struct Opened {
     sim::EventId stable;
 };
 
-Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::Logs& logs) {
+Opened opened_by(const WrittenBatch& batch, std::uint32_t marker,
+                 const state::WrittenBatches& logs) {
     Opened opened{batch.base, batch.producer_id, batch.written, kNoEvent, kNever};
     if (marker == kNoNumber) return opened;
     opened.ended = logs.written()[marker].written;
@@ -49,7 +50,7 @@ Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::L
 /// Finds the marker that closed a batch in a deleted topic. We use the producer's next committed
 /// marker, even if the last leader lost that marker. No election followed, so the other replicas
 /// may still have had the marker. Returns kNoNumber if there is no such marker.
-std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::Logs& logs) {
+std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::WrittenBatches& logs) {
     if (!logs.partitions()[batch.partition].topic_deletion()) return kNoNumber;
     const auto found = std::ranges::find_if(logs.written(), [&](const WrittenBatch& each) {
         return each.partition == batch.partition && each.is_marker() &&
@@ -80,8 +81,8 @@ Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger
 class StableOffsets {
 public:
     StableOffsets(const Ledger& ledger, std::uint32_t partition) {
-        const state::Logs& logs = ledger.logs();
-        for (const state::Logs::OpenedTransaction& each :
+        const state::WrittenBatches& logs = ledger.logs();
+        for (const state::WrittenBatches::OpenedTransaction& each :
              logs.partitions()[partition].transactions) {
             const WrittenBatch& first = logs.written()[each.opened_by];
             add(opened_by(
@@ -176,7 +177,8 @@ private:
         }
         if (!ledger_.sees_nodes() && row->seen_fate == TransactionFate::kCommitted) {
             const std::uint32_t number = ledger_.sends().at(row->send).transaction;
-            has_disputed_ |= ledger_.transactions().all()[number].is_told(Transaction::End::kAbort);
+            has_disputed_ |=
+                ledger_.transactions().all()[number].is_reported(Transaction::End::kAbort);
         }
         const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
         // We ignore a transaction that started after the read. Such a transaction belongs to a

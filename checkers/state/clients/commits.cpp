@@ -10,7 +10,7 @@ namespace {
 /// If several records contain the same offset, we choose the earliest record that is not
 /// acknowledged yet. A coordinator commits its records in order, so the response proves nothing
 /// about the later records.
-CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
+CommittedOffset* responder(const CommitRequest& request, std::vector<CommittedOffset>& written) {
     CommittedOffset* found = nullptr;
     for (auto it = written.rbegin(); it != written.rend(); ++it) {
         CommittedOffset& each = *it;
@@ -36,7 +36,7 @@ const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& off
     const CommitRequest* found = nullptr;
     for (const CommitRequest& request : requests) {
         if (request.began > offset.written) break;
-        if (request.offset != offset.offset || request.refused()) continue;
+        if (request.offset != offset.offset || request.rejected()) continue;
         // Prefer a request from the same generation as the written offset. A former owner of the
         // partition may have tried to commit the same offset without success.
         const bool is_surer = found && found->generation == offset.generation;
@@ -52,52 +52,53 @@ bool Commits::OfPartition::is_overtaken(const CommittedOffset& offset,
            own->began < other->began && other->began < offset.written;
 }
 
-void Commits::on(const model::OffsetCommitBegan& fact, const sim::Event& event) {
+void Commits::on(const model::OffsetCommitBegan& payload, const sim::Event& event) {
     if (!event.emitter) return;
-    of(fact.group, fact.partition)
+    of(payload.group, payload.partition)
         .requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
                              .incarnation = event.emitter->incarnation.value(),
-                             .number = fact.commit,
-                             .offset = fact.offset,
-                             .generation = fact.generation,
+                             .number = payload.commit,
+                             .offset = payload.offset,
+                             .generation = payload.generation,
                              .began = event.id,
                              .began_at = event.at});
 }
 
-void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) {
+void Commits::on(const model::OffsetCommitEnded& payload, const sim::Event& event) {
     if (!event.emitter) return;
-    OfPartition& commits = of(fact.group, fact.partition);
+    OfPartition& commits = of(payload.group, payload.partition);
     const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
     const std::uint32_t incarnation = event.emitter->incarnation.value();
     const auto request = std::ranges::find_if(
         commits.requests.rbegin(), commits.requests.rend(), [&](const CommitRequest& each) {
             return each.reader == reader && each.incarnation == incarnation &&
-                   each.number == fact.commit;
+                   each.number == payload.commit;
         });
     if (request == commits.requests.rend()) return;
     request->ended = event.id;
-    request->outcome = fact.outcome;
-    if (!fact.error.empty()) request->error = words_.of(fact.error);
+    request->outcome = payload.outcome;
+    if (!payload.error.empty()) request->error = words_.of(payload.error);
     if (!request->ok()) return;
-    if (auto* written = answered_by(*request, commits.written)) written->acknowledged = event.id;
+    if (auto* written = responder(*request, commits.written)) written->acknowledged = event.id;
 }
 
-void Commits::on(const model::OffsetCommitted& fact, const sim::Event& event) {
+void Commits::on(const model::OffsetCommitted& payload, const sim::Event& event) {
     // A replaced coordinator can still write after its successor has loaded the log.
-    const bool is_too_late = is_truncated(fact.group, fact.coordinator_epoch, fact.written_at);
-    of(fact.group, fact.partition)
-        .written.push_back({.offset = fact.offset,
-                            .generation = fact.generation,
-                            .coordinator_epoch = fact.coordinator_epoch,
-                            .written_at = fact.written_at,
+    const bool is_too_late =
+        is_truncated(payload.group, payload.coordinator_epoch, payload.written_at);
+    of(payload.group, payload.partition)
+        .written.push_back({.offset = payload.offset,
+                            .generation = payload.generation,
+                            .coordinator_epoch = payload.coordinator_epoch,
+                            .written_at = payload.written_at,
                             .written = event.id,
                             .truncated = is_too_late ? event.id : kNoEvent});
 }
 
-void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& event) {
-    OfPartition& commits = of(fact.group, fact.partition);
+void Commits::on(const model::CommittedOffsetRemoved& payload, const sim::Event& event) {
+    OfPartition& commits = of(payload.group, payload.partition);
     // The removal also applies to offsets that are still waiting for the end of a transaction.
-    const std::uint32_t group = groups_.of(fact.group);
+    const std::uint32_t group = groups_.of(payload.group);
     for (auto entry = pending_.lower_bound({group, INT64_MIN});
          entry != pending_.end() && entry->first.first == group; ++entry) {
         std::erase_if(entry->second, [&](const Pending& each) { return each.commits == &commits; });
@@ -106,91 +107,91 @@ void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& ev
     for (auto each = written.rbegin(); each != written.rend(); ++each) {
         if (each->removed != kNoEvent) break;
         each->removed = event.id;
-        each->removal = fact.reason;
+        each->removal = payload.reason;
     }
 }
 
 // --- Offsets that are committed in transactions.
 
-void Commits::on(const model::TransactionOffsetSent& fact, const sim::Event& event) {
-    const std::uint32_t transaction = transactions_.find(event, fact.transaction);
+void Commits::on(const model::TransactionOffsetSent& payload, const sim::Event& event) {
+    const std::uint32_t transaction = transactions_.find(event, payload.transaction);
     if (transaction == kNoNumber) return;
-    OfPartition& commits = of(fact.group, fact.partition);
+    OfPartition& commits = of(payload.group, payload.partition);
     in_transaction_[transaction].push_back({&commits, commits.requests.size()});
     // Use the negated transaction number as `number`, so that it cannot collide with the consumer's
     // own commits, which are numbered from 1.
     commits.requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
                                 .incarnation = event.emitter->incarnation.value(),
-                                .number = -fact.transaction,
-                                .offset = fact.offset,
+                                .number = -payload.transaction,
+                                .offset = payload.offset,
                                 .began = event.id,
                                 .transaction = transaction});
 }
 
-void Commits::on(const model::TransactionEnded& fact, const sim::Event& event) {
-    const auto found = in_transaction_.find(transactions_.find(event, fact.transaction));
+void Commits::on(const model::TransactionEnded& payload, const sim::Event& event) {
+    const auto found = in_transaction_.find(transactions_.find(event, payload.transaction));
     if (found == in_transaction_.end()) return;
-    const bool is_done = fact.outcome == model::TransactionOutcome::kDone;
-    const bool is_unknown = fact.outcome == model::TransactionOutcome::kUnknown;
+    const bool is_done = payload.outcome == model::TransactionOutcome::kDone;
+    const bool is_unknown = payload.outcome == model::TransactionOutcome::kUnknown;
     for (const RequestRef& each : found->second) {
         CommitRequest& request = each.get();
         request.ended = event.id;
-        request.outcome = is_unknown               ? model::CommitOutcome::kUnknown
-                          : is_done && fact.commit ? model::CommitOutcome::kOk
-                                                   : model::CommitOutcome::kFail;
-        if (!fact.error.empty()) request.error = words_.of(fact.error);
+        request.outcome = is_unknown                  ? model::CommitOutcome::kUnknown
+                          : is_done && payload.commit ? model::CommitOutcome::kOk
+                                                      : model::CommitOutcome::kFail;
+        if (!payload.error.empty()) request.error = words_.of(payload.error);
     }
     if (!is_unknown) in_transaction_.erase(found);
 }
 
-void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
-    OfPartition& commits = of(fact.group, fact.partition);
-    const auto request = request_of(commits, fact);
+void Commits::on(const model::OffsetPending& payload, const sim::Event& event) {
+    OfPartition& commits = of(payload.group, payload.partition);
+    const auto request = request_of(commits, payload);
     if (request) request->get().fate = TransactionFate::kOpen;
-    pending_[{groups_.of(fact.group), fact.producer_id}].push_back(
+    pending_[{groups_.of(payload.group), payload.producer_id}].push_back(
         {.commits = &commits,
          .request = request,
-         .offset = {.offset = fact.offset,
-                    .generation = fact.generation,
-                    .coordinator_epoch = fact.coordinator_epoch,
-                    .written_at = fact.written_at,
+         .offset = {.offset = payload.offset,
+                    .generation = payload.generation,
+                    .coordinator_epoch = payload.coordinator_epoch,
+                    .written_at = payload.written_at,
                     .written = event.id}});
 }
 
 /// Returns the latest transactional commit request that has the same producer id and offset as
-/// `fact`.
+/// `event`.
 std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
-                                                       const model::OffsetPending& fact) const {
+                                                       const model::OffsetPending& event) const {
     // The number of recent requests to search. The request may not be the last one, because other
     // group members also send requests.
     constexpr std::size_t kMaxPendingCommits = 100;
     const std::size_t count = commits.requests.size();
     for (std::size_t i = count; i > 0 && count - i < kMaxPendingCommits; --i) {
         const CommitRequest& request = commits.requests[i - 1];
-        if (request.transaction == kNoNumber || request.offset != fact.offset) continue;
+        if (request.transaction == kNoNumber || request.offset != event.offset) continue;
         const Transaction& transaction = transactions_.all()[request.transaction];
-        if (transaction.producer_id == fact.producer_id) return RequestRef{&commits, i - 1};
+        if (transaction.producer_id == event.producer_id) return RequestRef{&commits, i - 1};
     }
     return std::nullopt;
 }
 
-void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& event) {
-    const auto found = pending_.find({groups_.of(fact.group), fact.producer_id});
+void Commits::on(const model::PendingOffsetsDecided& payload, const sim::Event& event) {
+    const auto found = pending_.find({groups_.of(payload.group), payload.producer_id});
     if (found == pending_.end()) return;
-    if (is_truncated(fact.group, fact.coordinator_epoch, fact.written_at)) return;
+    if (is_truncated(payload.group, payload.coordinator_epoch, payload.written_at)) return;
     std::erase_if(found->second, [&](const Pending& each) {
-        return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at) ||
-               is_displaced(each.offset, fact);
+        return is_truncated(payload.group, each.offset.coordinator_epoch, each.offset.written_at) ||
+               is_displaced(each.offset, payload);
     });
     // A marker commits or aborts only the records that precede it in the log.
     const auto is_later = [&](const Pending& each) {
-        return each.offset.written_at > fact.written_at;
+        return each.offset.written_at > payload.written_at;
     };
     for (Pending& each : found->second) {
         if (is_later(each)) continue;
         if (each.request) {
             each.request->get().fate =
-                fact.commit ? TransactionFate::kCommitted : TransactionFate::kAborted;
+                payload.commit ? TransactionFate::kCommitted : TransactionFate::kAborted;
         }
         std::vector<CommittedOffset>& written = each.commits->written;
         // Discard the transaction's offset if another offset was written after it in the same
@@ -198,7 +199,7 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
         const bool is_replaced =
             !written.empty() && written.back().coordinator_epoch == each.offset.coordinator_epoch &&
             written.back().written_at > each.offset.written_at;
-        if (!fact.commit || is_replaced) continue;
+        if (!payload.commit || is_replaced) continue;
         each.offset.written = event.id;
         written.push_back(each.offset);
     }
@@ -206,13 +207,14 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
     if (found->second.empty()) pending_.erase(found);
 }
 
-void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
+void Commits::on(const model::CoordinatorLoaded& payload, const sim::Event& event) {
     // A coordinator that restarts can load its log again in the same epoch. Its first load still
     // counts, because the log has grown since then only by records of the coordinator's own epoch.
-    loads_[std::string(fact.partition)].push_back({fact.coordinator_epoch, fact.end, event.id});
+    loads_[std::string(payload.partition)].push_back(
+        {payload.coordinator_epoch, payload.end, event.id});
     for (auto& [key, commits] : all_) {
         const std::string& group = groups_[key.first];
-        if (topic_.partition_of(group) != fact.partition) continue;
+        if (topic_.partition_of(group) != payload.partition) continue;
         for (CommittedOffset& each : commits.written) {
             if (each.truncated != kNoEvent) continue;
             if (is_truncated(group, each.coordinator_epoch, each.written_at))

@@ -13,7 +13,7 @@
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/transactions.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -58,16 +58,16 @@ public:
     /// are detected only from the log end offsets that coordinators loaded.
     void set_epoch_lookup(EpochLookup lookup) { epoch_in_log_ = std::move(lookup); }
 
-    void on(const model::OffsetCommitBegan& fact, const sim::Event& event);
-    void on(const model::OffsetCommitEnded& fact, const sim::Event& event);
-    void on(const model::OffsetCommitted& fact, const sim::Event& event);
-    void on(const model::CommittedOffsetRemoved& fact, const sim::Event& event);
-    void on(const model::TransactionOffsetSent& fact, const sim::Event& event);
-    void on(const model::TransactionEnded& fact, const sim::Event& event);
-    void on(const model::OffsetPending& fact, const sim::Event& event);
-    void on(const model::PendingOffsetsDecided& fact, const sim::Event& event);
-    void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
-    void on(const model::PartitionChanged& fact, const sim::Event& event);
+    void on(const model::OffsetCommitBegan& payload, const sim::Event& event);
+    void on(const model::OffsetCommitEnded& payload, const sim::Event& event);
+    void on(const model::OffsetCommitted& payload, const sim::Event& event);
+    void on(const model::CommittedOffsetRemoved& payload, const sim::Event& event);
+    void on(const model::TransactionOffsetSent& payload, const sim::Event& event);
+    void on(const model::TransactionEnded& payload, const sim::Event& event);
+    void on(const model::OffsetPending& payload, const sim::Event& event);
+    void on(const model::PendingOffsetsDecided& payload, const sim::Event& event);
+    void on(const model::CoordinatorLoaded& payload, const sim::Event& event);
+    void on(const model::PartitionChanged& payload, const sim::Event& event);
 
     /// Returns the commits of a group for a partition, or an empty entry if there are no commits.
     /// Partitions with the same name share one entry.
@@ -113,7 +113,7 @@ private:
                       const model::PendingOffsetsDecided& marker) const;
     OfPartition& of(std::string_view group, std::string_view partition);
     std::optional<RequestRef> request_of(OfPartition& commits,
-                                         const model::OffsetPending& fact) const;
+                                         const model::OffsetPending& event) const;
 
     const sim::Trace& trace_;
     Names& partitions_;

@@ -40,11 +40,11 @@ TransactionFate CommittedRead::fate_of(SendRef send, std::uint32_t partition, st
     if (is_passed && is_kept) return kAborted;
 
     const Transaction& transaction = transactions_.all()[number];
-    if (transaction.is_told(Transaction::End::kCommit)) return kCommitted;
-    if (transaction.is_told(Transaction::End::kAbort)) return kAborted;
+    if (transaction.is_reported(Transaction::End::kCommit)) return kCommitted;
+    if (transaction.is_reported(Transaction::End::kAbort)) return kAborted;
     if (is_visible_[number]) return kCommitted;
-    const bool is_refused = transaction.outcome == model::TransactionOutcome::kRefused;
-    return is_passed || is_refused ? kAborted : kOpen;
+    const bool is_rejected = transaction.outcome == model::TransactionOutcome::kRefused;
+    return is_passed || is_rejected ? kAborted : kOpen;
 }
 
 }  // namespace assize::checkers::state

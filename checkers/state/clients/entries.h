@@ -7,7 +7,7 @@
 
 #include "checkers/state/clients/names.h"
 #include "checkers/state/packed_vector.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -51,14 +51,14 @@ struct Send {
     std::uint32_t transaction = kNoNumber;
     bool has_ended = false;
     /// The result that the application received. Valid only if `has_ended` is true.
-    model::SendOutcome told = model::SendOutcome::kInfo;
+    model::SendOutcome reported = model::SendOutcome::kInfo;
     std::int8_t acks = 0;
     bool partition_asked = false;
 
     void operator&() const = delete;
     bool invoked_at_all() const { return invoked != kNoEvent; }
-    bool ok() const { return told == model::SendOutcome::kOk; }
-    bool failed() const { return told == model::SendOutcome::kFail; }
+    bool ok() const { return reported == model::SendOutcome::kOk; }
+    bool failed() const { return reported == model::SendOutcome::kFail; }
 };
 
 /// A range [begin, end) of one producer's sends that are adjacent in a batch.
@@ -239,7 +239,7 @@ struct ReadSpan {
     std::int64_t final_end = 0;
 
     bool is_final() const { return final_read != kNoEvent; }
-    bool is_of_group() const { return group != kNoNumber; }
+    bool concerns_group() const { return group != kNoNumber; }
     /// Returns the event that first delivered a record above `offset`, or kNoEvent.
     sim::EventId first_delivery_above(std::int64_t offset) const {
         for (const Delivery& delivery : deliveries) {
@@ -269,7 +269,7 @@ struct CommitRequest {
     TransactionFate fate = TransactionFate::kNone;
 
     bool ok() const { return outcome == model::CommitOutcome::kOk; }
-    bool refused() const { return outcome == model::CommitOutcome::kFail; }
+    bool rejected() const { return outcome == model::CommitOutcome::kFail; }
 };
 
 /// An offset that a coordinator wrote to __consumer_offsets.

@@ -27,11 +27,12 @@ void Paces::on_event(const Events& event) {
     }
 }
 
-template <class Fact>
-void Paces::on_processed(const Fact& fact, const sim::Event& event) {
-    std::int64_t& next = sim::entry_named(sim::entry_named(next_, fact.group), fact.partition);
-    if (!event.emitter || fact.offset < next) return;
-    next = fact.offset + 1;
+template <class Payload>
+void Paces::on_processed(const Payload& payload, const sim::Event& event) {
+    std::int64_t& next =
+        sim::entry_named(sim::entry_named(next_, payload.group), payload.partition);
+    if (!event.emitter || payload.offset < next) return;
+    next = payload.offset + 1;
     sim::entry_named(members_, trace_.name(event.emitter->process)).add(event.at, 1);
 }
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -47,8 +47,8 @@ private:
     using ByName = std::map<std::string, T, std::less<>>;
 
     static Pace pace_in(const ByName<Pace>& paces, std::string_view name);
-    template <class Fact>
-    void on_processed(const Fact& fact, const sim::Event& event);
+    template <class Payload>
+    void on_processed(const Payload& payload, const sim::Event& event);
 
     const sim::Trace& trace_;
     ByName<Pace> topics_;

@@ -7,24 +7,25 @@
 
 namespace assize::checkers::state {
 
-void ReadSpans::on(const model::ReaderAssigned& fact, const sim::Event& event) {
+void ReadSpans::on(const model::ReaderAssigned& payload, const sim::Event& event) {
     if (!event.emitter) return;
     const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
-    const std::uint32_t partition = partitions_.of(fact.partition);
+    const std::uint32_t partition = partitions_.of(payload.partition);
     ReadSpan& read_span = begin(event, reader, partition);
     read_span.assigned = event.id;
-    if (fact.from) read_span.from = *fact.from;
+    if (payload.from) read_span.from = *payload.from;
 }
 
-void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) {
-    const SendRef send = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, send));
+void ReadSpans::on(const model::RecordDelivered& payload, const sim::Event& event) {
+    const SendRef send = sends_.find(payload.value);
+    ReadSpan* read_span =
+        read_span_of(event, partition_of(payload.partition, payload.offset, send));
     if (!read_span) return;
-    if (partitions_.has_renewed()) take_turn_of_later_topic(*read_span, fact.partition);
+    if (partitions_.has_renewed()) take_turn_of_later_topic(*read_span, payload.partition);
     delivered_ += 1;
-    const Delivery delivery{.offset = fact.offset, .event = event.id, .send = send};
+    const Delivery delivery{.offset = payload.offset, .event = event.id, .send = send};
     read_span->deliveries.push_back(delivery);
-    check(fact, *read_span, delivery);
+    check(payload, *read_span, delivery);
 }
 
 /// Handles a consumer that reads a topic that has reappeared after a loss of metadata. The consumer
@@ -43,74 +44,76 @@ void ReadSpans::take_turn_of_later_topic(ReadSpan& read_span, std::string_view n
     read_span.turns.push_back(turn);
 }
 
-void ReadSpans::on(const model::ConsumerPositionSet& fact, const sim::Event& event) {
-    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+void ReadSpans::on(const model::ConsumerPositionSet& payload, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(payload.partition));
     if (!read_span || read_span->end == ReadSpanEnd::kRevoked) return;
     read_span->turns.push_back({.index = read_span->deliveries.size(),
                                 .event = event.id,
-                                .position = fact.position_after.value(),
-                                .reason = fact.reason,
+                                .position = payload.position_after.value(),
+                                .reason = payload.reason,
                                 .at = event.at,
-                                .had_position = fact.position_before.has_value()});
+                                .had_position = payload.position_before.has_value()});
 }
 
-void ReadSpans::on(const model::FinalReadEnded& fact, const sim::Event& event) {
-    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+void ReadSpans::on(const model::FinalReadEnded& payload, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(payload.partition));
     if (!read_span) return;
     read_span->final_read = event.id;
-    read_span->final_from = fact.from;
-    read_span->final_end = fact.end;
+    read_span->final_from = payload.from;
+    read_span->final_end = payload.end;
 }
 
-void ReadSpans::on(const model::PartitionAssigned& fact, const sim::Event& event) {
+void ReadSpans::on(const model::PartitionAssigned& payload, const sim::Event& event) {
     if (!event.emitter) return;
     const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
-    const std::uint32_t partition = partitions_.of(fact.partition);
+    const std::uint32_t partition = partitions_.of(payload.partition);
     const std::uint32_t before = current(reader, partition);
     ReadSpan& read_span = begin(event, reader, partition);
     read_span.assigned = event.id;
-    read_span.group = groups_.of(fact.group);
-    read_span.generation = fact.generation;
+    read_span.group = groups_.of(payload.group);
+    read_span.generation = payload.generation;
     if (before != kNoNumber && all_[before].incarnation == read_span.incarnation)
         read_span.before = before;
 }
 
 /// Marks the consumer's reading of the partition (its ReadSpan) as ended. The span stays in
 /// `current_`, because the application may still process records that it has already received.
-void ReadSpans::on(const model::PartitionRevoked& fact, const sim::Event& event) {
-    ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
+void ReadSpans::on(const model::PartitionRevoked& payload, const sim::Event& event) {
+    ReadSpan* read_span = read_span_of(event, partitions_.of(payload.partition));
     if (!read_span || read_span->over != kNoEvent) return;
     read_span->over = event.id;
-    read_span->end = fact.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked;
+    read_span->end = payload.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked;
 }
 
-void ReadSpans::on(const model::RecordProcessed& fact, const sim::Event& event) {
-    const SendRef send = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, send));
+void ReadSpans::on(const model::RecordProcessed& payload, const sim::Event& event) {
+    const SendRef send = sends_.find(payload.value);
+    ReadSpan* read_span =
+        read_span_of(event, partition_of(payload.partition, payload.offset, send));
     if (!read_span) return;
     processed_ += 1;
-    if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
-    processed_by(*read_span, fact.offset)
-        .processed.push_back({.offset = fact.offset, .event = event.id, .send = send});
+    if (!read_span->concerns_group()) read_span->group = groups_.of(payload.group);
+    processed_by(*read_span, payload.offset)
+        .processed.push_back({.offset = payload.offset, .event = event.id, .send = send});
 }
 
-void ReadSpans::on(const model::RecordTransformed& fact, const sim::Event& event) {
-    const SendRef input = sends_.find(fact.value);
-    ReadSpan* read_span = read_span_of(event, partition_of(fact.partition, fact.offset, input));
+void ReadSpans::on(const model::RecordTransformed& payload, const sim::Event& event) {
+    const SendRef input = sends_.find(payload.value);
+    ReadSpan* read_span =
+        read_span_of(event, partition_of(payload.partition, payload.offset, input));
     if (!read_span) return;
-    if (!read_span->is_of_group()) read_span->group = groups_.of(fact.group);
-    Transformation made{.offset = fact.offset,
+    if (!read_span->concerns_group()) read_span->group = groups_.of(payload.group);
+    Transformation made{.offset = payload.offset,
                         .event = event.id,
                         .input = input,
-                        .output = static_cast<std::uint32_t>(fact.send),
+                        .output = static_cast<std::uint32_t>(payload.send),
                         .count = 0,
                         .fold = 0};
-    const auto origin = Provenance::parse(fact.output);
-    if (origin && origin->partition == fact.partition && origin->offset == fact.offset) {
+    const auto origin = Provenance::parse(payload.output);
+    if (origin && origin->partition == payload.partition && origin->offset == payload.offset) {
         made.count = origin->count;
         made.fold = origin->fold;
     }
-    processed_by(*read_span, fact.offset).transformed.push_back(made);
+    processed_by(*read_span, payload.offset).transformed.push_back(made);
 }
 
 ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
@@ -133,11 +136,11 @@ ReadSpan& ReadSpans::processed_by(ReadSpan& current, std::int64_t offset) {
     }
 }
 
-void ReadSpans::on(const sim::ProcessDied& fact, const sim::Event& event) {
+void ReadSpans::on(const sim::ProcessDied& payload, const sim::Event& event) {
     if (!event.emitter) return;
     const std::uint32_t reader = readers_.find(trace_.name(event.emitter->process));
     if (reader == kNoNumber || reader >= current_.size()) return;
-    const bool in_order = fact.death == sim::Death::kReturned;
+    const bool in_order = payload.death == sim::Death::kReturned;
     for (std::uint32_t& number : current_[reader]) {
         if (number == kNoNumber) continue;
         ReadSpan& read_span = all_[number];
@@ -196,23 +199,23 @@ std::uint32_t& ReadSpans::current(std::uint32_t reader, std::uint32_t partition)
     return of_reader[partition];
 }
 
-void ReadSpans::check(const model::RecordDelivered& fact, const ReadSpan& read_span,
+void ReadSpans::check(const model::RecordDelivered& event, const ReadSpan& read_span,
                       const Delivery& delivery) {
     if (!delivery.send.known()) {
-        add_phantom(Phantom::Kind::kNeverSent, fact, read_span, delivery);
+        add_phantom(Phantom::Kind::kNeverSent, event, read_span, delivery);
         return;
     }
     const Send& send = sends_.at(delivery.send);
     const bool same_key =
-        fact.key ? send.key != kNoNumber && words_[send.key] == *fact.key : send.key == kNoNumber;
-    if (!same_key) add_phantom(Phantom::Kind::kOtherKey, fact, read_span, delivery);
+        event.key ? send.key != kNoNumber && words_[send.key] == *event.key : send.key == kNoNumber;
+    if (!same_key) add_phantom(Phantom::Kind::kOtherKey, event, read_span, delivery);
     if (send.partition != kNoNumber &&
         partitions_.first_of(send.partition) != partitions_.first_of(read_span.partition)) {
-        add_phantom(Phantom::Kind::kOtherPartition, fact, read_span, delivery);
+        add_phantom(Phantom::Kind::kOtherPartition, event, read_span, delivery);
     }
 }
 
-void ReadSpans::add_phantom(Phantom::Kind kind, const model::RecordDelivered& fact,
+void ReadSpans::add_phantom(Phantom::Kind kind, const model::RecordDelivered& event,
                             const ReadSpan& read_span, const Delivery& delivery) {
     phantom_count_ += 1;
     if (phantoms_.size() == kMaxPhantoms) return;
@@ -222,8 +225,8 @@ void ReadSpans::add_phantom(Phantom::Kind kind, const model::RecordDelivered& fa
                          .offset = delivery.offset,
                          .event = delivery.event,
                          .send = delivery.send,
-                         .value = std::string(fact.value),
-                         .key = fact.key});
+                         .value = std::string(event.value),
+                         .key = event.key});
 }
 
 }  // namespace assize::checkers::state

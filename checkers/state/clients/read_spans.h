@@ -7,8 +7,8 @@
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -27,15 +27,15 @@ public:
           groups_(groups),
           readers_(readers) {}
 
-    void on(const model::ReaderAssigned& fact, const sim::Event& event);
-    void on(const model::RecordDelivered& fact, const sim::Event& event);
-    void on(const model::ConsumerPositionSet& fact, const sim::Event& event);
-    void on(const model::FinalReadEnded& fact, const sim::Event& event);
-    void on(const model::PartitionAssigned& fact, const sim::Event& event);
-    void on(const model::PartitionRevoked& fact, const sim::Event& event);
-    void on(const model::RecordProcessed& fact, const sim::Event& event);
-    void on(const model::RecordTransformed& fact, const sim::Event& event);
-    void on(const sim::ProcessDied& fact, const sim::Event& event);
+    void on(const model::ReaderAssigned& payload, const sim::Event& event);
+    void on(const model::RecordDelivered& payload, const sim::Event& event);
+    void on(const model::ConsumerPositionSet& payload, const sim::Event& event);
+    void on(const model::FinalReadEnded& payload, const sim::Event& event);
+    void on(const model::PartitionAssigned& payload, const sim::Event& event);
+    void on(const model::PartitionRevoked& payload, const sim::Event& event);
+    void on(const model::RecordProcessed& payload, const sim::Event& event);
+    void on(const model::RecordTransformed& payload, const sim::Event& event);
+    void on(const sim::ProcessDied& payload, const sim::Event& event);
 
     /// Returns all read spans in the order in which they started.
     const std::vector<ReadSpan>& all() const { return all_; }
@@ -62,9 +62,9 @@ private:
     /// that delivered this record, or `current` if no span delivered it.
     ReadSpan& processed_by(ReadSpan& current, std::int64_t offset);
     std::uint32_t& current(std::uint32_t reader, std::uint32_t partition);
-    void check(const model::RecordDelivered& fact, const ReadSpan& read_span,
+    void check(const model::RecordDelivered& event, const ReadSpan& read_span,
                const Delivery& delivery);
-    void add_phantom(Phantom::Kind kind, const model::RecordDelivered& fact,
+    void add_phantom(Phantom::Kind kind, const model::RecordDelivered& event,
                      const ReadSpan& read_span, const Delivery& delivery);
 
     const sim::Trace& trace_;

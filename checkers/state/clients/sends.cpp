@@ -26,88 +26,89 @@ void Sends::update_run(SendRef first, std::int64_t count, Edit edit) {
     sends.update_each(first.number, end, [&](Send& send) { edit(send, place++); });
 }
 
-void Sends::on(const model::SendInvoked& fact, const sim::Event& event) {
-    const SendRef first = slot(fact.value);
+void Sends::on(const model::SendInvoked& payload, const sim::Event& event) {
+    const SendRef first = slot(payload.value);
     if (!first.known()) return;
-    const std::uint32_t topic = words_.of(fact.topic);
+    const std::uint32_t topic = words_.of(payload.topic);
     const std::uint32_t partition =
-        fact.partition ? partitions_.of(label_of(fact.topic, *fact.partition)) : kNoNumber;
+        payload.partition ? partitions_.of(label_of(payload.topic, *payload.partition)) : kNoNumber;
     const std::uint32_t transaction =
-        fact.transaction ? transactions_.find(event, *fact.transaction) : kNoNumber;
+        payload.transaction ? transactions_.find(event, *payload.transaction) : kNoNumber;
     const auto keys = event.run ? event.run->texts : sim::EventRun::Texts();
     update_run(first, event.count, [&](Send& send, std::uint32_t i) {
         send.invoked = sim::EventId(event.id.value() + i);
         send.topic = topic;
-        if (fact.partition) {
+        if (payload.partition) {
             send.partition = partition;
             send.partition_asked = true;
         }
-        if (const auto& key = keys.empty() ? fact.key : keys[i]) send.key = words_.of(*key);
-        send.acks = fact.acks;
-        if (fact.is_tombstone)
+        if (const auto& key = keys.empty() ? payload.key : keys[i]) send.key = words_.of(*key);
+        send.acks = payload.acks;
+        if (payload.is_tombstone)
             tombstones_.emplace(SendRef{first.producer, first.number + i}, event.at);
-        if (fact.repeats) send.repeats = static_cast<std::uint32_t>(*fact.repeats);
-        if (fact.transaction) send.transaction = transaction;
+        if (payload.repeats) send.repeats = static_cast<std::uint32_t>(*payload.repeats);
+        if (payload.transaction) send.transaction = transaction;
         if (event.emitter) send.incarnation = event.emitter->incarnation.value();
     });
 }
 
-void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
-    const SendRef first = slot(fact.value);
+void Sends::on(const model::SendEnded& payload, const sim::Event& event) {
+    const SendRef first = slot(payload.value);
     if (!first.known()) return;
     update_run(first, event.count, [&](Send& send, std::uint32_t i) {
         send.ended = sim::EventId(event.id.value() + i);
         send.has_ended = true;
-        send.told = fact.outcome;
+        send.reported = payload.outcome;
         // If a topic was recreated, the name does not identify the partition. We then choose the
         // partition from the appends of the send's batch.
         const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
-        if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
-            send.partition = partitions_.of(fact.partition);
+        if (!payload.partition.empty() && !send.partition_asked && !is_placed) {
+            send.partition = partitions_.of(payload.partition);
         }
-        if (fact.offset) send.offset = *fact.offset + i;
+        if (payload.offset) send.offset = *payload.offset + i;
         if (is_placed) send.partition = partition_at(send, send.offset);
-        if (!fact.error.empty()) send.error = words_.of(fact.error);
+        if (!payload.error.empty()) send.error = words_.of(payload.error);
     });
 }
 
-void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
+void Sends::on(const model::ProducerBatchSent& payload, const sim::Event& event) {
     std::uint32_t producer = kNoNumber;
     Incarnation* incarnation = incarnation_of(event, producer);
-    if (!incarnation || fact.batch > incarnation->batches.size() + kLargestGap) return;
-    if (incarnation->batches.size() <= fact.batch)
-        incarnation->batches.resize(fact.batch + 1, kNoNumber);
-    std::uint32_t& known = incarnation->batches[fact.batch];
-    const bool another = known != kNoNumber && fact.attempt == 1 && batches_[known].crc != fact.crc;
+    if (!incarnation || payload.batch > incarnation->batches.size() + kLargestGap) return;
+    if (incarnation->batches.size() <= payload.batch)
+        incarnation->batches.resize(payload.batch + 1, kNoNumber);
+    std::uint32_t& known = incarnation->batches[payload.batch];
+    const bool another =
+        known != kNoNumber && payload.attempt == 1 && batches_[known].crc != payload.crc;
     if (known == kNoNumber || another) {
         known = static_cast<std::uint32_t>(batches_.size());
-        new_batch(fact, event, producer);
+        new_batch(payload, event, producer);
     }
     SentBatch& batch = batches_[known];
     CHECKER_ASSERT(batch.producer == producer, "a batch stays with its producer");
-    batch.attempts = fact.attempt;
+    batch.attempts = payload.attempt;
     batch.last_sent = event.id;
     batch.in_flight_since = event.at;
-    batch.last_broker = fact.broker.value();
-    batch.producer_id = fact.producer_id.value_or(-1);
-    batch.producer_epoch = fact.producer_epoch.value_or(-1);
-    batch.base_sequence = fact.base_sequence.value_or(-1);
-    if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
+    batch.last_broker = payload.broker.value();
+    batch.producer_id = payload.producer_id.value_or(-1);
+    batch.producer_epoch = payload.producer_epoch.value_or(-1);
+    batch.base_sequence = payload.base_sequence.value_or(-1);
+    if (by_crc_.find(batches_, batch.partition, payload.crc) != kNoNumber) return;
     // The producer has bumped its epoch, so the same records now have a different checksum.
-    renumbered_[{batch.partition, fact.crc}] = known;
+    renumbered_[{batch.partition, payload.crc}] = known;
 }
 
-SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Event& event,
+SentBatch& Sends::new_batch(const model::ProducerBatchSent& payload, const sim::Event& event,
                             std::uint32_t producer) {
     const auto number = static_cast<std::uint32_t>(batches_.size());
-    const std::uint32_t partition = partitions_.of(fact.partition);
+    const std::uint32_t partition = partitions_.of(payload.partition);
     SentBatch& batch =
         batches_.emplace_back(SentBatch{.producer = producer,
                                         .partition = partitions_.first_of(partition),
-                                        .crc = fact.crc,
-                                        .records = static_cast<std::uint32_t>(fact.records)});
+                                        .crc = payload.crc,
+                                        .records = static_cast<std::uint32_t>(payload.records)});
     batch.first_sent = event.id;
-    batch.broker = fact.broker.value();
+    batch.broker = payload.broker.value();
     batch.first_run = static_cast<std::uint32_t>(runs_.size());
     auto& sends = producers_[producer].sends;
     std::uint32_t index = 0;
@@ -128,35 +129,35 @@ SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Eve
     return batch;
 }
 
-void Sends::on(const model::ProducerBatchAcknowledged& fact, const sim::Event& event) {
-    SentBatch* batch = batch_of(event, fact.batch);
+void Sends::on(const model::ProducerBatchAcknowledged& payload, const sim::Event& event) {
+    SentBatch* batch = batch_of(event, payload.batch);
     if (!batch) return;
     batch->ended = event.id;
-    if (fact.base_offset) batch->base_offset = fact.base_offset->value();
+    if (payload.base_offset) batch->base_offset = payload.base_offset->value();
 }
 
-void Sends::on(const model::ProducerBatchRetried& fact, const sim::Event& event) {
-    SentBatch* batch = batch_of(event, fact.batch);
+void Sends::on(const model::ProducerBatchRetried& payload, const sim::Event& event) {
+    SentBatch* batch = batch_of(event, payload.batch);
     if (!batch) return;
     batch->in_flight_since.reset();
-    if (fact.error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
+    if (payload.error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
         const auto number = static_cast<std::uint32_t>(batch - batches_.data());
         out_of_order_.push_back({number, batch->last_broker, event.id});
     }
     if (batch->retried != kNoEvent) return;
     batch->retried = event.id;
-    batch->retry_error = words_.of(fact.error);
+    batch->retry_error = words_.of(payload.error);
 }
 
-void Sends::on(const model::ProducerBatchFailed& fact, const sim::Event& event) {
-    SentBatch* batch = batch_of(event, fact.batch);
+void Sends::on(const model::ProducerBatchFailed& payload, const sim::Event& event) {
+    SentBatch* batch = batch_of(event, payload.batch);
     if (!batch) return;
     batch->ended = event.id;
     batch->waited = event.at - batch->in_flight_since.value_or(event.at);
 }
 
-void Sends::on(const model::ProducerBatchSplit& fact, const sim::Event& event) {
-    if (SentBatch* batch = batch_of(event, fact.batch)) batch->ended = event.id;
+void Sends::on(const model::ProducerBatchSplit& payload, const sim::Event& event) {
+    if (SentBatch* batch = batch_of(event, payload.batch)) batch->ended = event.id;
 }
 
 std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std::uint32_t crc,

@@ -12,7 +12,7 @@
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/transactions.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -29,13 +29,13 @@ public:
     // several consecutive events (a "run" of events). is_run_of_sends() must be true for that
     // event.
 
-    void on(const model::SendInvoked& fact, const sim::Event& event);
-    void on(const model::SendEnded& fact, const sim::Event& event);
-    void on(const model::ProducerBatchSent& fact, const sim::Event& event);
-    void on(const model::ProducerBatchAcknowledged& fact, const sim::Event& event);
-    void on(const model::ProducerBatchRetried& fact, const sim::Event& event);
-    void on(const model::ProducerBatchFailed& fact, const sim::Event& event);
-    void on(const model::ProducerBatchSplit& fact, const sim::Event& event);
+    void on(const model::SendInvoked& payload, const sim::Event& event);
+    void on(const model::SendEnded& payload, const sim::Event& event);
+    void on(const model::ProducerBatchSent& payload, const sim::Event& event);
+    void on(const model::ProducerBatchAcknowledged& payload, const sim::Event& event);
+    void on(const model::ProducerBatchRetried& payload, const sim::Event& event);
+    void on(const model::ProducerBatchFailed& payload, const sim::Event& event);
+    void on(const model::ProducerBatchSplit& payload, const sim::Event& event);
 
     /// Notes that a leader wrote a batch. Returns the sent batch with that checksum and size, or
     /// kNoNumber if no producer sent such a batch to that partition.
@@ -124,7 +124,7 @@ private:
     SendRef slot(std::string_view value);
     Incarnation* incarnation_of(const sim::Event& event, std::uint32_t& producer);
     SentBatch* batch_of(const sim::Event& event, std::uint64_t number);
-    SentBatch& new_batch(const model::ProducerBatchSent& fact, const sim::Event& event,
+    SentBatch& new_batch(const model::ProducerBatchSent& payload, const sim::Event& event,
                          std::uint32_t producer);
 
     const sim::Trace& trace_;

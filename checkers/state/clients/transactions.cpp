@@ -24,43 +24,43 @@ std::string_view to_string(TransactionFate fate) {
     return "?";
 }
 
-void Transactions::on(const model::TransactionBegan& fact, const sim::Event& event) {
-    if (!event.emitter || fact.transaction < 0) return;
+void Transactions::on(const model::TransactionBegan& payload, const sim::Event& event) {
+    if (!event.emitter || payload.transaction < 0) return;
     auto& known = of_session_[{event.emitter->process, event.emitter->incarnation.value()}];
-    if (fact.transaction > std::ssize(known) + kLargestGapOfTransactions) return;
-    const auto number = static_cast<std::size_t>(fact.transaction);
+    if (payload.transaction > std::ssize(known) + kLargestGapOfTransactions) return;
+    const auto number = static_cast<std::size_t>(payload.transaction);
     if (known.size() <= number) known.resize(number + 1, kNoNumber);
     known[number] = static_cast<std::uint32_t>(all_.size());
     all_.push_back({.producer = event.emitter->process,
-                    .id = words_.of(fact.transactional_id),
+                    .id = words_.of(payload.transactional_id),
                     .number = static_cast<std::uint32_t>(number),
-                    .producer_id = fact.producer_id,
-                    .producer_epoch = fact.producer_epoch,
+                    .producer_id = payload.producer_id,
+                    .producer_epoch = payload.producer_epoch,
                     .began = event.id});
 }
 
-void Transactions::on(const model::TransactionEndBegan& fact, const sim::Event& event) {
-    Transaction* transaction = slot(event, fact.transaction);
+void Transactions::on(const model::TransactionEndBegan& payload, const sim::Event& event) {
+    Transaction* transaction = slot(event, payload.transaction);
     if (!transaction) return;
     if (transaction->end_began == kNoEvent) transaction->end_began = event.id;
-    transaction->asked = fact.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
+    transaction->asked = payload.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
 }
 
-void Transactions::on(const model::TransactionEnded& fact, const sim::Event& event) {
-    Transaction* transaction = slot(event, fact.transaction);
+void Transactions::on(const model::TransactionEnded& payload, const sim::Event& event) {
+    Transaction* transaction = slot(event, payload.transaction);
     if (!transaction) return;
     transaction->ended = event.id;
-    transaction->asked = fact.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
-    transaction->outcome = fact.outcome;
-    transaction->error = fact.error.empty() ? kNoNumber : words_.of(fact.error);
+    transaction->asked = payload.commit ? Transaction::End::kCommit : Transaction::End::kAbort;
+    transaction->outcome = payload.outcome;
+    transaction->error = payload.error.empty() ? kNoNumber : words_.of(payload.error);
 }
 
-void Transactions::on(const model::MessageSent& fact, const sim::Event& event) {
-    if (fact.api != kEndTxn) return;
-    if (fact.side != model::MessageSide::kRequest) {
-        if (!fact.answers) return;
-        if (const auto request = under_way_.extract(*fact.answers))
-            requests_[request.mapped()].answered = event.id;
+void Transactions::on(const model::MessageSent& payload, const sim::Event& event) {
+    if (payload.api != kEndTxn) return;
+    if (payload.side != model::MessageSide::kRequest) {
+        if (!payload.responds_to) return;
+        if (const auto request = under_way_.extract(*payload.responds_to))
+            requests_[request.mapped()].responded = event.id;
         return;
     }
     if (!event.emitter || !event.about.message) return;
@@ -73,8 +73,8 @@ void Transactions::on(const model::MessageSent& fact, const sim::Event& event) {
     requests_.push_back({.producer = producer, .transaction = transaction, .sent = event.id});
 }
 
-void Transactions::on(const model::MessageReceived& fact, const sim::Event& event) {
-    if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
+void Transactions::on(const model::MessageReceived& payload, const sim::Event& event) {
+    if (payload.side != model::MessageSide::kRequest || payload.api != kEndTxn) return;
     if (!event.about.message) return;
     const auto found = under_way_.find(*event.about.message);
     if (found != under_way_.end()) requests_[found->second].received = event.id;

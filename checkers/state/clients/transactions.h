@@ -9,7 +9,7 @@
 
 #include "checkers/state/clients/entries.h"
 #include "checkers/state/clients/names.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -30,7 +30,7 @@ struct Transaction {
     End asked = End::kNone;
     std::optional<model::TransactionOutcome> outcome = std::nullopt;
 
-    bool is_told(End end) const {
+    bool is_reported(End end) const {
         return asked == end && outcome == model::TransactionOutcome::kDone;
     }
 };
@@ -41,12 +41,12 @@ struct EndRequest {
     std::uint32_t transaction;  // The producer's most recent transaction, or kNoNumber.
     sim::EventId sent;
     sim::EventId received = kNoEvent;
-    sim::EventId answered = kNoEvent;  // A broker sends no response on a closed connection.
+    sim::EventId responded = kNoEvent;  // A broker sends no response on a closed connection.
 
     /// Returns true if a broker had received the request before `event`, and not yet answered it.
     bool is_in_broker_at(sim::EventId event) const {
         return received != kNoEvent && received < event &&
-               (answered == kNoEvent || event < answered);
+               (responded == kNoEvent || event < responded);
     }
 };
 
@@ -56,11 +56,11 @@ public:
     /// Requires: The arguments must outlive this object.
     Transactions(const sim::Trace& trace, Names& words) : trace_(trace), words_(words) {}
 
-    void on(const model::TransactionBegan& fact, const sim::Event& event);
-    void on(const model::TransactionEndBegan& fact, const sim::Event& event);
-    void on(const model::TransactionEnded& fact, const sim::Event& event);
-    void on(const model::MessageSent& fact, const sim::Event& event);
-    void on(const model::MessageReceived& fact, const sim::Event& event);
+    void on(const model::TransactionBegan& payload, const sim::Event& event);
+    void on(const model::TransactionEndBegan& payload, const sim::Event& event);
+    void on(const model::TransactionEnded& payload, const sim::Event& event);
+    void on(const model::MessageSent& payload, const sim::Event& event);
+    void on(const model::MessageReceived& payload, const sim::Event& event);
 
     /// Returns all transactions in the order in which they started.
     const std::vector<Transaction>& all() const { return all_; }

@@ -26,22 +26,22 @@ void GroupStates::on_event(const Events& event) {
     }
 }
 
-void GroupStates::on(const model::CoordinatorUnloaded& fact, const sim::Event& event) {
+void GroupStates::on(const model::CoordinatorUnloaded& payload, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
         State& state = groups_[std::string(trace_.name(subject.name))][event.emitter->process];
-        if (fact.coordinator_epoch < state.coordinator_epoch) continue;
+        if (payload.coordinator_epoch < state.coordinator_epoch) continue;
         state = {.coordinator_epoch = state.coordinator_epoch, .changed_at = event.id};
     }
 }
 
-void GroupStates::on(const model::BecameLeader& fact, const sim::Event& event) {
+void GroupStates::on(const model::BecameLeader& payload, const sim::Event& event) {
     const auto partition = partition_of(event);
     for (auto& [id, states] : groups_) {
         const auto own = states.find(event.emitter->process);
         if (!partition || own == states.end() || own->second.name.empty()) continue;
         if (trace_.name(*partition) != topic_.partition_of(id)) continue;
-        own->second.coordinator_epoch = fact.leader_epoch.value();
+        own->second.coordinator_epoch = payload.leader_epoch.value();
     }
 }
 

@@ -7,8 +7,8 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -45,8 +45,8 @@ public:
 private:
     using ByBroker = std::map<sim::ProcessId, State>;
 
-    void on(const model::CoordinatorUnloaded& fact, const sim::Event& event);
-    void on(const model::BecameLeader& fact, const sim::Event& event);
+    void on(const model::CoordinatorUnloaded& payload, const sim::Event& event);
+    void on(const model::BecameLeader& payload, const sim::Event& event);
     void on_process_died(const sim::Event& event);
 
     const sim::Trace& trace_;

@@ -92,11 +92,11 @@ void PartitionHistory::add_to_lists(const Events& event) {
     using enum PartitionEvents::HowDropped;
     // Records that a log was shortened from the end offset `from` to `to`. If `from` is
     // std::nullopt, we use the last known log end offset.
-    const auto drop = [&](const auto& fact, PartitionEvents::HowDropped how,
+    const auto drop = [&](const auto& payload, PartitionEvents::HowDropped how,
                           std::optional<std::int64_t> from, std::int64_t to, std::int64_t end) {
-        PartitionEvents* events = events_for(event, fact.topic_id);
+        PartitionEvents* events = events_for(event, payload.topic_id);
         if (!events) return;
-        const model::BrokerId broker(fact.broker);
+        const model::BrokerId broker(payload.broker);
         model::Offset& log_end = events->log_ends.try_emplace(broker, 0).first->second;
         const model::Offset before(from.value_or(log_end.value()));
         log_end = model::Offset(end);
@@ -124,36 +124,37 @@ void PartitionHistory::add_to_lists(const Events& event) {
     }
 }
 
-void PartitionHistory::on(const model::BatchAppended& fact, const sim::Event& event) {
-    PartitionEvents* events = events_for(event, fact.topic_id);
+void PartitionHistory::on(const model::BatchAppended& payload, const sim::Event& event) {
+    PartitionEvents* events = events_for(event, payload.topic_id);
     if (!events) return;
-    events->log_ends.insert_or_assign(model::BrokerId(fact.broker), model::Offset(fact.end));
-    if (fact.origin != model::AppendedBy::kClient) return;
-    events->appends.push_back({.begin = model::Offset(fact.base),
-                               .end = model::Offset(fact.end),
-                               .broker = model::BrokerId(fact.broker),
-                               .leader_epoch = model::LeaderEpoch(fact.leader_epoch),
+    events->log_ends.insert_or_assign(model::BrokerId(payload.broker), model::Offset(payload.end));
+    if (payload.origin != model::AppendedBy::kClient) return;
+    events->appends.push_back({.begin = model::Offset(payload.base),
+                               .end = model::Offset(payload.end),
+                               .broker = model::BrokerId(payload.broker),
+                               .leader_epoch = model::LeaderEpoch(payload.leader_epoch),
                                .event = event.id});
 }
 
-void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId event) {
-    PartitionEvents& events = named(label_in(fact)).events;
-    const std::vector<model::BrokerId> now(fact.isr.begin(), fact.isr.end());
+void PartitionHistory::on(const model::PartitionChanged& payload, sim::EventId event) {
+    PartitionEvents& events = named(label_in(payload)).events;
+    const std::vector<model::BrokerId> now(payload.isr.begin(), payload.isr.end());
     std::vector<model::BrokerId> before;
     if (!events.isr_changes.empty()) before = events.isr_changes.back().now;
     if (before != now)
-        events.isr_changes.push_back({std::move(before), now, fact.leader_elected, event});
-    const model::LeaderEpoch epoch(fact.leader_epoch);
-    if (fact.leader && (events.named_epochs.empty() || events.named_epochs.back().epoch != epoch))
-        events.named_epochs.push_back({epoch, event, fact.unclean});
+        events.isr_changes.push_back({std::move(before), now, payload.leader_elected, event});
+    const model::LeaderEpoch epoch(payload.leader_epoch);
+    if (payload.leader &&
+        (events.named_epochs.empty() || events.named_epochs.back().epoch != epoch))
+        events.named_epochs.push_back({epoch, event, payload.unclean});
 }
 
-void PartitionHistory::on(const model::TopicDeleted& fact, sim::EventId event) {
-    all_deletions_[fact.topic].push_back(event);
-    deletions_by_id_.emplace(fact.topic_id, event);
-    deletions_by_name_.insert_or_assign(fact.topic, event);
+void PartitionHistory::on(const model::TopicDeleted& payload, sim::EventId event) {
+    all_deletions_[payload.topic].push_back(event);
+    deletions_by_id_.emplace(payload.topic_id, event);
+    deletions_by_name_.insert_or_assign(payload.topic, event);
     for (auto& [label, each] : by_label_) {
-        if (topic_of(label) == fact.topic) each.events = {.was_deleted = true};
+        if (topic_of(label) == payload.topic) each.events = {.was_deleted = true};
     }
 }
 

@@ -11,7 +11,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/state/cluster/replica_logs.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -152,9 +152,9 @@ private:
     Named& named(sim::NameId name);
     PartitionShadow& find_in(Named& all, std::string_view topic_id);
     PartitionEvents* events_for(const sim::Event& event, std::string_view topic_id);
-    void on(const model::BatchAppended& fact, const sim::Event& event);
-    void on(const model::PartitionChanged& fact, sim::EventId event);
-    void on(const model::TopicDeleted& fact, sim::EventId event);
+    void on(const model::BatchAppended& payload, const sim::Event& event);
+    void on(const model::PartitionChanged& payload, sim::EventId event);
+    void on(const model::TopicDeleted& payload, sim::EventId event);
 
     const sim::Trace& trace_;
     EpochRuns unknown_;  // The empty log that queries return if a log is unknown.
@@ -169,16 +169,17 @@ private:
     std::map<std::string, std::vector<sim::EventId>> all_deletions_;
 };
 
-/// Calls `on(fact, partition)` if the event's type is in `Facts` and the event refers to a
-/// partition. Returns true if the event's type is in `Facts`.
-template <class... Facts, class Event, class On>
+/// Calls `on(event, partition)` if the event's type is in `Events` and the event refers to a
+/// partition. Returns true if the event's type is in `Events`.
+template <class... Payloads, class Event, class On>
 bool with_partition(PartitionHistory& history, const Event& event, On on) {
-    const auto try_one = [&](const auto* fact) {
-        if (!fact) return false;
-        if (PartitionShadow* partition = history.find(event, fact->topic_id)) on(*fact, *partition);
+    const auto try_one = [&](const auto* payload) {
+        if (!payload) return false;
+        if (PartitionShadow* partition = history.find(event, payload->topic_id))
+            on(*payload, *partition);
         return true;
     };
-    return (try_one(event.template as<Facts>()) || ...);
+    return (try_one(event.template as<Payloads>()) || ...);
 }
 
 }  // namespace assize::checkers

@@ -26,7 +26,7 @@ std::optional<sim::HostId> faulty_host_in(const ProcessHistory::Events& event) {
     if (const auto* fault = event.as<sim::HostLostPower>()) return fault->host;
     if (const auto* fault = event.as<sim::HostWiped>()) return fault->host;
     if (const auto* fault = event.as<sim::WallClockJumped>()) return fault->host;
-    if (const auto* fault = event.as<sim::DiskFaultStruck>()) return fault->host;
+    if (const auto* fault = event.as<sim::DiskFaultFired>()) return fault->host;
     if (const auto* fault = event.as<sim::BytesCorrupted>()) return fault->host;
     if (const auto* fault = event.as<sim::WriteMisdirected>()) return fault->host;
     if (const auto* fault = event.as<sim::FileSyncFailed>()) return fault->host;
@@ -69,14 +69,14 @@ ProcessHistory::Entry& ProcessHistory::entry_of(sim::ProcessId id) {
 
 ProcessHistory::Node* ProcessHistory::node_in(const NodeEvents& event) {
     const auto of = [this](auto id) { return &nodes_[model::BrokerId(id)]; };
-    if (const auto* fact = event.as<model::BatchAppended>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::LogCreated>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::LogLoaded>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::BecameLeader>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::BecameFollower>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::KraftStarted>()) return of(fact->node);
-    if (const auto* fact = event.as<model::LogDirectoryFailed>()) return of(fact->broker);
-    if (const auto* fact = event.as<model::ZabStarted>()) return &zookeepers_[fact->server];
+    if (const auto* payload = event.as<model::BatchAppended>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::LogCreated>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::LogLoaded>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::BecameLeader>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::BecameFollower>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::KraftStarted>()) return of(payload->node);
+    if (const auto* payload = event.as<model::LogDirectoryFailed>()) return of(payload->broker);
+    if (const auto* payload = event.as<model::ZabStarted>()) return &zookeepers_[payload->server];
     return nullptr;
 }
 
@@ -108,8 +108,8 @@ void ProcessHistory::on_process(const ProcessEvents& event, Entry& process) {
 void ProcessHistory::on_activity(const Events& event, Entry& process) {
     if (event.as<sim::ConnectionOpened>()) {
         process.connected_at.push_back(event.id);
-    } else if (const auto* refused = event.as<sim::ConnectionRefused>()) {
-        process.refused_by.insert_or_assign(refused->to_host, event.id);
+    } else if (const auto* rejected = event.as<sim::ConnectionRefused>()) {
+        process.rejected_by.insert_or_assign(rejected->to_host, event.id);
     } else if (const auto* changed = event.as<model::BrokerStateChanged>()) {
         process.broker = model::BrokerId(changed->broker);
         process.has_served |= changed->to == model::BrokerState::kRunning;
@@ -142,7 +142,7 @@ void ProcessHistory::on_host(const Events& event, Entry& process) {
     } else if (const auto* jumped = event.as<sim::WallClockJumped>()) {
         process.clock_jumps += sim::Duration::nanoseconds(std::abs(jumped->by.nanoseconds()));
         process.has_clock_gone_back |= jumped->by < sim::Duration::zero();
-    } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
+    } else if (const auto* fault = event.as<sim::DiskFaultFired>()) {
         process.has_false_syncs |= fault->effect == "lies" || fault->effect == "loses_pages";
         if (fault->effect == "rots_bit" && is_needed_to_start(fault->path))
             process.corrupt_files.insert(fault->path);

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
-#include "model/facts.h"
-#include "sim/disk/facts.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "model/events.h"
+#include "sim/disk/events.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -24,7 +24,7 @@ using ProcessEvents =
 using DiskDamageEvents =
     EventOf<sim::HostLostPower, sim::HostWiped, sim::BytesCorrupted, sim::WriteMisdirected>;
 /// All events of the simulated processes, hosts, disks and network.
-using WorldEvents = EventOfAll<sim::ProcessAndHostFacts, sim::DiskFacts, sim::NetworkFacts>;
+using WorldEvents = EventOfAll<sim::ProcessAndHostEvents, sim::DiskEvents, sim::NetworkEvents>;
 
 /// The history of all processes of a run: their starts, ends, pauses and connections, the faults of
 /// their hosts, and the nodes that they run.
@@ -36,7 +36,7 @@ public:
                                model::LogDirectoryFailed, model::ZabStarted>;
     using Events = EventOfAll<
         ProcessEvents, DiskDamageEvents, NodeEvents,
-        EventOf<sim::DiskFaultStruck, sim::FileSyncFailed, sim::WallClockJumped,
+        EventOf<sim::DiskFaultFired, sim::FileSyncFailed, sim::WallClockJumped,
                 sim::ConnectionOpened, sim::ConnectionRefused, model::BrokerStateChanged,
                 model::NodeFailed, model::NodeKilled, model::BrokerRegistrationAccepted>>;
 
@@ -76,7 +76,7 @@ public:
         /// The events at which the process opened a connection.
         std::vector<sim::EventId> connected_at;
         /// For each host, the last event in which the host refused a connection from this process.
-        std::map<sim::HostId, sim::EventId, std::less<>> refused_by;
+        std::map<sim::HostId, sim::EventId, std::less<>> rejected_by;
 
         /// The first power loss and the first wipe of the host, even if the process was down at the
         /// time.

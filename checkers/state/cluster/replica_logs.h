@@ -10,7 +10,7 @@
 
 #include "checkers/state/cluster/epoch_runs.h"
 #include "checkers/state/cluster/removed_offsets.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

@@ -12,7 +12,7 @@
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
 #include "checkers/state/cluster/cluster_history.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
 namespace assize::checkers::state {
@@ -20,7 +20,7 @@ namespace assize::checkers::state {
 /// Tracks the batches that leaders wrote, and the replicas that still have them. Internal topics,
 /// whose names begin with "__", are not tracked. If a topic is deleted and created again, its
 /// partitions are tracked as new partitions.
-class Logs {
+class WrittenBatches {
 public:
     /// The retention limit or the request that caused a deletion of records.
     enum class DeletedBy : std::uint8_t {
@@ -133,19 +133,19 @@ public:
     };
 
     /// Requires: The arguments must outlive this object.
-    Logs(ClusterHistory& history, Names& partitions, Sends& sends)
+    WrittenBatches(ClusterHistory& history, Names& partitions, Sends& sends)
         : history_(history), partitions_(partitions), sends_(sends) {}
 
     /// Handles an event about a log, unless the topic is internal.
-    template <class Fact>
-    void on(const Fact& fact, const sim::Event& event) {
-        if (Partition* found = partition_of(event, fact.topic_id)) on(fact, *found, event);
+    template <class Payload>
+    void on(const Payload& payload, const sim::Event& event) {
+        if (Partition* found = partition_of(event, payload.topic_id)) on(payload, *found, event);
     }
-    void on(const model::SegmentDeleted& fact, const sim::Event& event);
-    void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
-    void on(const model::TopicDeleted& fact, const sim::Event& event);
+    void on(const model::SegmentDeleted& payload, const sim::Event& event);
+    void on(const model::HighWatermarkMoved& payload, const sim::Event& event);
+    void on(const model::TopicDeleted& payload, const sim::Event& event);
     /// Empties the logs on a wiped disk. The broker may never restart to report the loss itself.
-    void on(const sim::HostWiped& fact, const sim::Event& event);
+    void on(const sim::HostWiped& payload, const sim::Event& event);
 
     /// Marks the batches that are in the log of each partition's last leader, and finds the marker
     /// that ends each batch's transaction. Call this after the last event.
@@ -179,17 +179,18 @@ public:
     bool was_cleaned(std::uint32_t partition, std::int64_t offset, sim::EventId before) const;
 
 private:
-    void on(const model::LogCreated& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event);
-    void on(const model::BatchAppended& fact, Partition& partition, const sim::Event& event);
-    void on(const model::TxnMarkerAppended& fact, Partition& partition, const sim::Event& event);
-    void on(const model::ProducersExpired& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogTruncated& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogTruncationFlushed& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogRestarted& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogStartMoved& fact, Partition& partition, const sim::Event& event);
-    void on(const model::LogCleaned& fact, Partition& partition, const sim::Event& event);
-    void on(const model::BecameLeader& fact, Partition& partition, const sim::Event& event);
+    void on(const model::LogCreated& payload, Partition& partition, const sim::Event& event);
+    void on(const model::LogLoaded& payload, Partition& partition, const sim::Event& event);
+    void on(const model::BatchAppended& payload, Partition& partition, const sim::Event& event);
+    void on(const model::TxnMarkerAppended& payload, Partition& partition, const sim::Event& event);
+    void on(const model::ProducersExpired& payload, Partition& partition, const sim::Event& event);
+    void on(const model::LogTruncated& payload, Partition& partition, const sim::Event& event);
+    void on(const model::LogTruncationFlushed& payload, Partition& partition,
+            const sim::Event& event);
+    void on(const model::LogRestarted& payload, Partition& partition, const sim::Event& event);
+    void on(const model::LogStartMoved& payload, Partition& partition, const sim::Event& event);
+    void on(const model::LogCleaned& payload, Partition& partition, const sim::Event& event);
+    void on(const model::BecameLeader& payload, Partition& partition, const sim::Event& event);
     Partition* partition_of(const sim::Event& event, std::string_view topic_id);
     Partition& partition(std::uint32_t number);
     /// Starts to track a partition at the first event about its logs. Returns the partition's index
@@ -198,9 +199,9 @@ private:
     std::uint32_t number_of(const Partition& partition) const {
         return static_cast<std::uint32_t>(&partition - all_.data());
     }
-    std::uint32_t write(Partition& partition, const model::BatchAppended& fact,
+    std::uint32_t write(Partition& partition, const model::BatchAppended& payload,
                         const sim::Event& event);
-    std::uint32_t original_of(const Partition& partition, const model::BatchAppended& fact) const;
+    std::uint32_t original_of(const Partition& partition, const model::BatchAppended& event) const;
     void replace_deleted(const Partition& partition, Replica& replica) const;
     void inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const;
     void cut(Replica& replica, std::int64_t to, sim::EventId event);

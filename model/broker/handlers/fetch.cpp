@@ -5,7 +5,7 @@
 
 #include "model/broker/handlers/fetch_response.h"
 #include "model/broker/handlers/partition_status.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/wire/batch_range.h"
 #include "model/wire/error_code.h"
 #include "sim/process.h"

@@ -57,20 +57,20 @@ void authorize(const Rights& rights, const FetchParams& params, const metadata::
     std::map<std::string_view, ErrorCode> denials;  // By topic.
     for (const auto& [rank, each] : partitions.active()) {
         if (params.follower) {
-            each->refusal = ErrorCode::kTopicAuthorizationFailed;
+            each->rejection = ErrorCode::kTopicAuthorizationFailed;
             continue;
         }
         const bool by_id = params.topics_named == TopicsNamed::kById;
         const metadata::TopicImage* topic = by_id ? topics.find(each->key.topic_id) : nullptr;
         const std::string_view name = topic ? topic->name : each->name;
         if (by_id && name.empty()) {
-            each->refusal = ErrorCode::kUnknownTopicId;
+            each->rejection = ErrorCode::kUnknownTopicId;
             continue;
         }
         const auto [denial, is_new] = denials.try_emplace(name);
         if (is_new)
             denial->second = denial_of(rights, AclOperation::kRead, ResourceType::kTopic, name);
-        each->refusal = denial->second;
+        each->rejection = denial->second;
     }
 }
 
@@ -86,16 +86,16 @@ bool has_changed(const FetchSet::Entry& known) {
 /// Lists the aborted transactions for read_committed consumers. The list is empty for an unknown
 /// partition, and null in all other cases.
 void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation,
-                 ResponsePartition& answer) {
+                 ResponsePartition& response) {
     if (!found.is_known) return;
     const bool was_read =
         found.error == ErrorCode::kNone && !found.diverging_epoch && !found.preferred_read_replica;
     if (isolation != log::FetchIsolation::kTxnCommitted || !was_read) {
-        answer.aborted_transactions.reset();
+        response.aborted_transactions.reset();
         return;
     }
     for (const auto& [producer, first] : found.aborted) {
-        answer.aborted_transactions->push_back(
+        response.aborted_transactions->push_back(
             {.producer_id = producer.value(), .first_offset = first.value()});
     }
 }
@@ -103,24 +103,24 @@ void put_aborted(const FetchedPartition& found, log::FetchIsolation isolation,
 /// Takes the records out of `found`.
 ResponsePartition to_wire(std::int32_t partition, FetchedPartition& found,
                           log::FetchIsolation isolation) {
-    ResponsePartition answer{.partition_index = partition,
-                             .error_code = found.error,
-                             .high_watermark = or_minus_one(found.high_watermark),
-                             .last_stable_offset = or_minus_one(found.last_stable_offset),
-                             .log_start_offset = or_minus_one(found.log_start)};
+    ResponsePartition response{.partition_index = partition,
+                               .error_code = found.error,
+                               .high_watermark = or_minus_one(found.high_watermark),
+                               .last_stable_offset = or_minus_one(found.last_stable_offset),
+                               .log_start_offset = or_minus_one(found.log_start)};
     if (found.diverging_epoch) {
-        answer.diverging_epoch = {.epoch = found.diverging_epoch->epoch.value(),
-                                  .end_offset = found.diverging_epoch->end.value()};
+        response.diverging_epoch = {.epoch = found.diverging_epoch->epoch.value(),
+                                    .end_offset = found.diverging_epoch->end.value()};
     }
     if (found.preferred_read_replica) {
-        answer.preferred_read_replica = found.preferred_read_replica->value();
+        response.preferred_read_replica = found.preferred_read_replica->value();
     }
-    put_aborted(found, isolation, answer);
-    answer.records = std::exchange(found.records, {});
-    return answer;
+    put_aborted(found, isolation, response);
+    response.records = std::exchange(found.records, {});
+    return response;
 }
 
-void put(wire::FetchResponse& response, const FetchSet::Key& asked, ResponsePartition answer) {
+void put(wire::FetchResponse& response, const FetchSet::Key& asked, ResponsePartition reply) {
     auto& topics = response.responses;
     const bool same = !topics.empty() && topics.back().topic_id == asked.topic_id &&
                       topics.back().topic == asked.topic;
@@ -129,7 +129,7 @@ void put(wire::FetchResponse& response, const FetchSet::Key& asked, ResponsePart
         topic.topic = asked.topic;
         topic.topic_id = asked.topic_id;
     }
-    topics.back().partitions.push_back(std::move(answer));
+    topics.back().partitions.push_back(std::move(reply));
 }
 
 /// Records of a response that Kafka holds as a range of a file, until it copies them to the socket.
@@ -169,19 +169,19 @@ void send_late(sim::Fiber& fiber, const FetchParams& params, const std::vector<F
 
 /// Returns the response if Kafka fails to handle the request. From version 13 on it has no
 /// partitions.
-wire::FetchResponse refuse(const wire::FetchRequest& request, std::int16_t version,
+wire::FetchResponse reject(const wire::FetchRequest& request, std::int16_t version,
                            ErrorCode error) {
     wire::FetchResponse response{.error_code = error, .session_id = request.session_id};
     if (version >= 13) return response;
     for (const auto& topic : request.topics) {
-        auto& answers = response.responses.emplace_back();
-        answers.topic = topic.topic;
+        auto& responses = response.responses.emplace_back();
+        responses.topic = topic.topic;
         for (const auto& asked : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition_index = asked.partition;
-            answer.error_code = error;
-            answer.high_watermark = -1;
-            answer.records.emplace();
+            auto& reply = responses.partitions.emplace_back();
+            reply.partition_index = asked.partition;
+            reply.error_code = error;
+            reply.high_watermark = -1;
+            reply.records.emplace();
         }
     }
     return response;
@@ -201,7 +201,7 @@ wire::FetchResponse handle_fetch(sim::Fiber& fiber, ReplicaManager& replicas,
     }
     const bool has_level = request.isolation_level == 0 || request.isolation_level == 1;
     if (!has_level && !context->partitions->empty()) {
-        return refuse(request, version, ErrorCode::kUnknownServerError);
+        return reject(request, version, ErrorCode::kUnknownServerError);
     }
     FetchSet& asked = *context->partitions;
     if (context->session) learn_names(replicas.image().topics, asked);

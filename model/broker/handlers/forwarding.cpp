@@ -39,13 +39,13 @@ rpc::HandlerResult forward(sim::Fiber& fiber, BrokerServices& broker,
     const wire::Bytes body = reader.rest();
     const auto request = read_request<Request>(context, reader);
     if (!request) return rpc::HandlerResult::close(request.error());
-    const auto answer =
+    const auto reply =
         broker.controllers.forward(fiber, context.header.api_key, context.header.api_version, body,
                                    requester_of(context), fiber.after(kForwardTimeout));
-    if (!answer) return rpc::HandlerResult::with(context, timed_out_response(*request));
+    if (!reply) return rpc::HandlerResult::with(context, timed_out_response(*request));
     const auto response =
-        wire::decode_whole<typename Request::Response>(*answer, context.header.api_version);
-    rpc::HandlerResult result(response_frame(context, *answer),
+        wire::decode_whole<typename Request::Response>(*reply, context.header.api_version);
+    rpc::HandlerResult result(response_frame(context, *reply),
                               response ? first_error(*response) : wire::ErrorCode::kNone);
     if (response) result.mute_as(*response);
     return result;

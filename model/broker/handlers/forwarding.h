@@ -5,7 +5,7 @@
 
 #include "model/broker/request_table.h"
 #include "model/broker/services.h"
-#include "model/metadata/refused_responses.h"
+#include "model/metadata/rejected_responses.h"
 #include "model/wire/error_code.h"
 #include "sim/time.h"
 
@@ -17,7 +17,7 @@ inline constexpr sim::Duration kForwardTimeout = sim::Duration::seconds(60);
 /// Returns the response for a request that no controller answered in time.
 template <class Request>
 typename Request::Response timed_out_response(const Request& request) {
-    return metadata::refused(
+    return metadata::rejected(
         request, {wire::ErrorCode::kRequestTimedOut, "No controller answered in time."});
 }
 
@@ -31,8 +31,8 @@ typename Request::Response forward_decoded(sim::Fiber& fiber, BrokerServices& br
         fiber, Request::kApiKey, version, wire::Bytes(wire::encode_whole(request, version)),
         requester_of(context), fiber.after(kForwardTimeout));
     if (body) {
-        auto answer = wire::decode_whole<typename Request::Response>(*body, version);
-        if (answer) return std::move(*answer);
+        auto response = wire::decode_whole<typename Request::Response>(*body, version);
+        if (response) return std::move(*response);
     }
     return timed_out_response(request);
 }

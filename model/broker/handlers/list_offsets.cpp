@@ -26,15 +26,15 @@ log::FetchIsolation isolation_of(const wire::ListOffsetsRequest& request) {
 }
 
 /// Returns the response if Kafka fails to handle the request.
-wire::ListOffsetsResponse refuse(const wire::ListOffsetsRequest& request, ErrorCode error) {
+wire::ListOffsetsResponse reject(const wire::ListOffsetsRequest& request, ErrorCode error) {
     wire::ListOffsetsResponse response;
     for (const auto& topic : request.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.name = topic.name;
+        auto& responses = response.topics.emplace_back();
+        responses.name = topic.name;
         for (const auto& asked : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition_index = asked.partition_index;
-            answer.error_code = error;
+            auto& reply = responses.partitions.emplace_back();
+            reply.partition_index = asked.partition_index;
+            reply.error_code = error;
         }
     }
     return response;
@@ -68,13 +68,13 @@ std::map<TopicPartition, int> count_partitions(const Request& request) {
 
 /// Returns the results for a topic, added if missing: a response lists each topic once.
 template <class Response>
-auto& answers_for(const std::string& topic, Response& response) {
+auto& responses_for(const std::string& topic, Response& response) {
     const auto found =
         std::ranges::find_if(response.topics, [&](const auto& each) { return each.name == topic; });
     if (found != response.topics.end()) return *found;
-    auto& answers = response.topics.emplace_back();
-    answers.name = topic;
-    return answers;
+    auto& responses = response.topics.emplace_back();
+    responses.name = topic;
+    return responses;
 }
 
 /// Replaces an error that clients of that version do not know.
@@ -90,7 +90,7 @@ wire::ListOffsetsResponse on_list_offsets(sim::Fiber& fiber, BrokerServices& bro
                                           const wire::ListOffsetsRequest& request) {
     const std::int16_t version = context.header.api_version;
     const bool has_level = request.isolation_level == 0 || request.isolation_level == 1;
-    if (!has_level) return refuse(request, ErrorCode::kUnknownServerError);
+    if (!has_level) return reject(request, ErrorCode::kUnknownServerError);
     wire::ListOffsetsResponse response;
     auto counts = count_partitions(request);
     for (const auto& topic : request.topics) {
@@ -100,16 +100,16 @@ wire::ListOffsetsResponse on_list_offsets(sim::Fiber& fiber, BrokerServices& bro
             const TopicPartition partition{.topic = topic.name, .partition = asked.partition_index};
             int& count = counts[partition];
             if (count == 0) continue;  // Repeated, and already answered.
-            auto& answer = answers_for(topic.name, response).partitions.emplace_back();
-            answer.partition_index = asked.partition_index;
-            answer.error_code = denial;
+            auto& reply = responses_for(topic.name, response).partitions.emplace_back();
+            reply.partition_index = asked.partition_index;
+            reply.error_code = denial;
             if (denial != ErrorCode::kNone) continue;
             if (std::exchange(count, 0) > 1) {
-                answer.error_code = ErrorCode::kInvalidRequest;
+                reply.error_code = ErrorCode::kInvalidRequest;
                 continue;
             }
             if (!may_ask_for(asked.timestamp, version)) {
-                answer.error_code = ErrorCode::kUnsupportedVersion;
+                reply.error_code = ErrorCode::kUnsupportedVersion;
                 continue;
             }
             const auto found = broker.replicas.list_offset(
@@ -120,11 +120,11 @@ wire::ListOffsetsResponse on_list_offsets(sim::Fiber& fiber, BrokerServices& bro
                  .asked_of = request.replica_id == kDebuggingConsumer ? QueryTarget::kAnyReplica
                                                                       : QueryTarget::kLeader});
             if (!found) {
-                answer.error_code = error_for(found.error(), version);
+                reply.error_code = error_for(found.error(), version);
             } else if (*found) {
-                answer.timestamp = (*found)->timestamp_ms;
-                answer.offset = (*found)->offset.value();
-                answer.leader_epoch = or_minus_one((*found)->epoch);
+                reply.timestamp = (*found)->timestamp_ms;
+                reply.offset = (*found)->offset.value();
+                reply.leader_epoch = or_minus_one((*found)->epoch);
             }
         }
     }

@@ -40,7 +40,7 @@ ErrorCode check(const RequestedTopics& topics, std::int16_t version) {
     return !ids && missing_name(topics) ? ErrorCode::kUnknownServerError : ErrorCode::kNone;
 }
 
-wire::MetadataResponse refuse(const RequestedTopics& topics, ErrorCode error) {
+wire::MetadataResponse reject(const RequestedTopics& topics, ErrorCode error) {
     wire::MetadataResponse response{.error_code = error};
     for (const auto& asked : topics) {
         DescribedTopic& topic = response.topics.emplace_back();
@@ -137,7 +137,7 @@ std::vector<DescribedTopic> describe_by_name(sim::Fiber& fiber, BrokerServices& 
                                              const rpc::RequestContext& context,
                                              std::vector<DescribedTopic>& topics) {
     const Rights rights = broker.rights(context);
-    std::vector<DescribedTopic> refused;
+    std::vector<DescribedTopic> rejected;
     std::set<std::string> described;
     for (const auto& asked : *request.topics) {
         const std::string& name = *asked.name;
@@ -147,15 +147,15 @@ std::vector<DescribedTopic> describe_by_name(sim::Fiber& fiber, BrokerServices& 
             rights.allows(AclOperation::kDescribe, ResourceType::kTopic, name);
         if (!may_describe ||
             (!topic && creates_topics(broker, request) && !may_create(rights, name))) {
-            refused.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed,
-                               .name = name,
-                               .is_internal = may_describe && metadata::is_internal_topic(name)});
+            rejected.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed,
+                                .name = name,
+                                .is_internal = may_describe && metadata::is_internal_topic(name)});
             continue;
         }
         topics.push_back(topic ? describe(broker.image(), *topic, context)
                                : describe_missing(fiber, broker, request, context, name));
     }
-    return refused;
+    return rejected;
 }
 
 /// Returns the unknown and the refused topics separately, without their names.
@@ -166,20 +166,20 @@ std::vector<DescribedTopic> describe_by_id(const MetadataImage& image, const Rig
     std::set<Uuid> ids;
     for (const auto& topic : asked) ids.insert(topic.topic_id);
     ids.erase(Uuid());  // A name is ignored if there are ids.
-    std::vector<DescribedTopic> refused;
+    std::vector<DescribedTopic> rejected;
     for (const Uuid& id : ids) {
         const metadata::TopicImage* known = image.topics.find(id);
         if (known && rights.allows(AclOperation::kDescribe, ResourceType::kTopic, known->name)) {
             topics.push_back(describe(image, *known, context));
             continue;
         }
-        DescribedTopic& topic = refused.emplace_back();
+        DescribedTopic& topic = rejected.emplace_back();
         topic.error_code =
             known ? ErrorCode::kTopicAuthorizationFailed : ErrorCode::kUnknownTopicId;
         topic.name.reset();
         topic.topic_id = id;
     }
-    return refused;
+    return rejected;
 }
 
 }  // namespace
@@ -191,7 +191,7 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
     const bool wants_all = !request.topics || (version == 0 && request.topics->empty());
     if (!wants_all) {
         const ErrorCode error = check(*request.topics, version);
-        if (error != ErrorCode::kNone) return refuse(*request.topics, error);
+        if (error != ErrorCode::kNone) return reject(*request.topics, error);
     }
 
     const MetadataImage& image = broker.image();
@@ -199,16 +199,16 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
                                     .controller_id = controller_for_clients(broker)};
     list_brokers(image, context.listener, FencedBrokers::kLeaveOut, response.brokers);
     const Rights rights = broker.rights(context);
-    std::vector<DescribedTopic> refused;
+    std::vector<DescribedTopic> rejected;
     if (wants_all) {
         for (const auto& [name, id] : image.topics.ids_by_name()) {
             if (!rights.may_list(ResourceType::kTopic, name)) continue;
             response.topics.push_back(describe(image, *image.topics.find(id), context));
         }
     } else if (names_ids(*request.topics)) {
-        refused = describe_by_id(image, rights, *request.topics, context, response.topics);
+        rejected = describe_by_id(image, rights, *request.topics, context, response.topics);
     } else {
-        refused = describe_by_name(fiber, broker, request, context, response.topics);
+        rejected = describe_by_name(fiber, broker, request, context, response.topics);
     }
 
     if (request.include_topic_authorized_operations) {
@@ -220,7 +220,7 @@ wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
     if (request.include_cluster_authorized_operations) {
         response.cluster_authorized_operations = operations_on_cluster(rights);
     }
-    std::ranges::move(refused, std::back_inserter(response.topics));
+    std::ranges::move(rejected, std::back_inserter(response.topics));
     return response;
 }
 

@@ -11,25 +11,25 @@ wire::OffsetForLeaderEpochResponse on_offset_for_leader_epoch(
                                                  ResourceType::kCluster, security::kClusterName);
     wire::OffsetForLeaderEpochResponse response;
     for (const auto& topic : request.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.topic = topic.topic;
+        auto& responses = response.topics.emplace_back();
+        responses.topic = topic.topic;
         const bool is_allowed =
             is_broker || rights.allows(AclOperation::kDescribe, ResourceType::kTopic, topic.topic);
         for (const auto& asked : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition = asked.partition;
+            auto& reply = responses.partitions.emplace_back();
+            reply.partition = asked.partition;
             if (!is_allowed) {
-                answer.error_code = wire::ErrorCode::kTopicAuthorizationFailed;
+                reply.error_code = wire::ErrorCode::kTopicAuthorizationFailed;
                 continue;
             }
             const auto found = broker.replicas.offset_for_leader_epoch(
                 {.topic = topic.topic, .partition = asked.partition},
                 known_epoch(asked.current_leader_epoch), LeaderEpoch(asked.leader_epoch));
             if (!found) {
-                answer.error_code = found.error();
+                reply.error_code = found.error();
             } else if (*found && asked.leader_epoch != kNoEpoch) {
-                answer.leader_epoch = (*found)->epoch.value();
-                answer.end_offset = (*found)->end.value();
+                reply.leader_epoch = (*found)->epoch.value();
+                reply.end_offset = (*found)->end.value();
             }
         }
     }

@@ -92,7 +92,7 @@ void join_transaction(sim::Fiber& fiber, BrokerServices& broker,
         const auto stamp = transactional_producer(appends[i].records);
         if (!stamp) continue;
         if (producer && (producer->id != stamp->id || producer->epoch != stamp->epoch)) {
-            for (auto& each : appends) each.refusal = ErrorCode::kInvalidProducerIdMapping;
+            for (auto& each : appends) each.rejection = ErrorCode::kInvalidProducerIdMapping;
             return;
         }
         producer = stamp;
@@ -108,7 +108,7 @@ void join_transaction(sim::Fiber& fiber, BrokerServices& broker,
     for (std::size_t i = 0; i < writes.size(); ++i) {
         PartitionAppend& append = appends[places[i]];
         append.terms.guard = permissions[i].guard;
-        append.refusal = error_of_produce(permissions[i].error, operation);
+        append.rejection = error_of_produce(permissions[i].error, operation);
     }
 }
 
@@ -139,7 +139,7 @@ bool is_transactional(const wire::RecordSetEntry& batch) {
 /// Checks that there is exactly one batch, in a format allowed for this version of the request.
 /// kUnknownServerError rejects the whole request.
 /// Source: ProduceRequest.validateRecords.
-ErrorCode refusal_of_records(std::span<const std::byte> records, std::int16_t version) {
+ErrorCode rejection_of_records(std::span<const std::byte> records, std::int16_t version) {
     const auto first = wire::first_entry(records);
     if (!first) return ErrorCode::kCorruptMessage;
     if (!*first || (*first)->magic != wire::layout::kMagic2) return ErrorCode::kInvalidRecord;
@@ -167,18 +167,18 @@ public:
           may_write_internal_(context.header.client_id == kAdminClient) {}
 
     wire::ProduceResponse run(sim::Fiber& fiber) {
-        ErrorCode refusal = refusal_of_request();
+        ErrorCode rejection = rejection_of_request();
         for (const auto& topic : request_.topic_data) {
-            if (refusal != ErrorCode::kNone) break;
+            if (rejection != ErrorCode::kNone) break;
             const metadata::TopicsImage& topics = broker_.image().topics;
             const metadata::TopicImage* known =
                 by_id() ? topics.find(topic.topic_id) : topics.find(topic.name);
-            const ErrorCode of_topic = refusal_of_topic(topic, known);
+            const ErrorCode of_topic = rejection_of_topic(topic, known);
             for (const PartitionData& data : topic.partition_data) {
-                if (refusal == ErrorCode::kNone) refusal = take(topic, known, of_topic, data);
+                if (rejection == ErrorCode::kNone) rejection = take(topic, known, of_topic, data);
             }
         }
-        if (refusal != ErrorCode::kNone) return refuse_all(refusal);
+        if (rejection != ErrorCode::kNone) return reject_all(rejection);
         append(fiber);
         if (version_ >= kFirstWithLeaderHints) hint_at_leaders();
         return std::move(response_);
@@ -197,7 +197,7 @@ private:
 
     // Checks the first batch of each partition. The whole request fails if one is corrupt, or
     // transactional although the request has no transactional id that the principal may use.
-    ErrorCode refusal_of_request() const {
+    ErrorCode rejection_of_request() const {
         bool may_transact = false;
         for (const auto& topic : request_.topic_data) {
             for (const PartitionData& data : topic.partition_data) {
@@ -213,17 +213,17 @@ private:
         return ErrorCode::kNone;
     }
 
-    wire::ProduceResponse refuse_all(ErrorCode refusal) {
+    wire::ProduceResponse reject_all(ErrorCode rejection) {
         for (const auto& topic : request_.topic_data) {
             for (const PartitionData& data : topic.partition_data) {
-                at(place_of(topic, data.index)).error_code = refusal;
+                at(place_of(topic, data.index)).error_code = rejection;
             }
         }
         return std::move(response_);
     }
 
-    ErrorCode refusal_of_topic(const wire::ProduceRequest::TopicData& topic,
-                               const metadata::TopicImage* known) const {
+    ErrorCode rejection_of_topic(const wire::ProduceRequest::TopicData& topic,
+                                 const metadata::TopicImage* known) const {
         if (!known && by_id()) return ErrorCode::kUnknownTopicId;
         return denial_of(rights_, AclOperation::kWrite, ResourceType::kTopic,
                          known ? known->name : topic.name);
@@ -234,10 +234,11 @@ private:
     ErrorCode take(const wire::ProduceRequest::TopicData& topic, const metadata::TopicImage* known,
                    ErrorCode of_topic, const PartitionData& data) {
         const Place place = place_of(topic, data.index);
-        const ErrorCode refusal = of_topic != ErrorCode::kNone ? of_topic : refusal_of(known, data);
-        if (refusal == ErrorCode::kUnknownServerError) return refusal;
-        if (refusal != ErrorCode::kNone) {
-            at(place).error_code = refusal;
+        const ErrorCode rejection =
+            of_topic != ErrorCode::kNone ? of_topic : rejection_of(known, data);
+        if (rejection == ErrorCode::kUnknownServerError) return rejection;
+        if (rejection != ErrorCode::kNone) {
+            at(place).error_code = rejection;
             return ErrorCode::kNone;
         }
         const auto earlier = std::ranges::find(places_, place);
@@ -253,10 +254,10 @@ private:
     }
 
     // Returns the error if the partition is rejected. The order of the checks is Kafka's.
-    ErrorCode refusal_of(const metadata::TopicImage* topic, const PartitionData& data) const {
+    ErrorCode rejection_of(const metadata::TopicImage* topic, const PartitionData& data) const {
         if (!topic || !topic->partition(data.index)) return ErrorCode::kUnknownTopicOrPartition;
-        const ErrorCode refusal = refusal_of_records(bytes_of(data), version_);
-        if (refusal != ErrorCode::kNone) return refusal;
+        const ErrorCode rejection = rejection_of_records(bytes_of(data), version_);
+        if (rejection != ErrorCode::kNone) return rejection;
         if (request_.acks < -1 || request_.acks > 1) return ErrorCode::kInvalidRequiredAcks;
         const bool is_internal = metadata::is_internal_topic(topic->name);
         if (is_internal && !may_write_internal_) return ErrorCode::kInvalidTopicException;
@@ -269,13 +270,13 @@ private:
         const auto patience = sim::Duration::milliseconds(std::max(request_.timeout_ms, 0));
         const auto results =
             broker_.replicas.append(fiber, appends_,
-                                    {.acks = static_cast<replication::Acks>(request_.acks),
+                                    {.acks = static_cast<replication::RequiredAcks>(request_.acks),
                                      .deadline = fiber.after(patience)});
-        for (std::size_t i = 0; i < results.size(); ++i) answer(places_[i], results[i]);
+        for (std::size_t i = 0; i < results.size(); ++i) respond(places_[i], results[i]);
     }
 
     // Keeps an earlier error, even if other records for the same partition were appended.
-    void answer(const Place& place, const replication::AppendedPartition& result) {
+    void respond(const Place& place, const replication::AppendedPartition& result) {
         PartitionResponse& partition = at(place);
         if (partition.error_code != ErrorCode::kNone) return;
         partition.error_code = result.error;
@@ -346,7 +347,7 @@ private:
 rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
                               const rpc::RequestContext& context, wire::Reader& body) {
     if (context.header.api_version < kFirstVersion) {
-        return rpc::HandlerResult::close(RefusalReason::kUnsupportedVersion);
+        return rpc::HandlerResult::close(RejectionReason::kUnsupportedVersion);
     }
     const auto request = read_request<wire::ProduceRequest>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
@@ -358,7 +359,7 @@ rpc::HandlerResult on_produce(sim::Fiber& fiber, BrokerServices& broker,
     }
     if (request->acks != 0) return rpc::HandlerResult::with(context, response);
     if (first_error(response) != ErrorCode::kNone) {
-        return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+        return rpc::HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
     }
     rpc::HandlerResult nothing = rpc::HandlerResult::none();
     nothing.mute_as(response);

@@ -41,15 +41,16 @@ void DirectoryAssignments::run(sim::Fiber& fiber, BrokerControlPlane& controller
     for (;;) {
         work_.wait_until(fiber, sim::Deadline::never(), [this] { return !unreported_.empty(); });
         const std::map<Replica, Uuid> telling = unreported_;
-        const auto answer = controllers.assign_directories(fiber, request(broker_epoch),
-                                                           fiber.after(kAssignmentTimeout));
-        if (!answer || answer->error_code != wire::ErrorCode::kNone) {
+        const auto response = controllers.assign_directories(fiber, request(broker_epoch),
+                                                             fiber.after(kAssignmentTimeout));
+        if (!response || response->error_code != wire::ErrorCode::kNone) {
             fiber.sleep(kAssignmentBackoff);
             continue;
         }
         for (const auto& [replica, directory] : telling) {
-            const auto told = unreported_.find(replica);
-            if (told != unreported_.end() && told->second == directory) unreported_.erase(told);
+            const auto reported = unreported_.find(replica);
+            if (reported != unreported_.end() && reported->second == directory)
+                unreported_.erase(reported);
         }
     }
 }

@@ -6,7 +6,7 @@
 
 #include "model/broker/broker_requests.h"
 #include "model/delay.h"
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "model/planted_bug_list.h"
 
 namespace assize::model::broker {

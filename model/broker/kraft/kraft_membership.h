@@ -17,7 +17,7 @@ namespace assize::model::broker {
 /// requests, and shuts down.
 ///
 /// Source: BrokerServer, BrokerMetadataPublisher; docs/kafka/rules.md#broker-lifecycle.
-class KraftMembership final : public Membership, public metadata::MetadataPublisher {
+class KraftMembership final : public ClusterMembership, public metadata::MetadataPublisher {
 public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open; `owner`
     /// runs when this object is destroyed, and the metadata feed does not.

@@ -12,7 +12,7 @@ namespace {
 
 // Intervals of heartbeats while starting, and after the first response to a shutdown request.
 constexpr sim::Duration kWhileStarting = sim::Duration::milliseconds(10);
-constexpr sim::Duration kAfterFirstAnswer = sim::Duration::milliseconds(50);
+constexpr sim::Duration kAfterFirstResponse = sim::Duration::milliseconds(50);
 
 }  // namespace
 
@@ -93,7 +93,7 @@ void Lifecycle::learn(const wire::BrokerHeartbeatResponse& response) {
             return;
         case BrokerState::kPendingControlledShutdown:
             if (response.should_shut_down) return shut_down();
-            if (!std::exchange(answered_pending_, true)) pause_ = kAfterFirstAnswer;
+            if (!std::exchange(responses_pending_, true)) pause_ = kAfterFirstResponse;
             return;
         default: return;
     }

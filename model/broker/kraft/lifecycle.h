@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/broker/broker_control_plane.h"
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "model/metadata/registration.h"
 #include "model/types.h"
 #include "model/wire/messages/broker_heartbeat.h"
@@ -87,7 +87,7 @@ private:
     std::size_t offline_acknowledged_ = 0;         // Number of acknowledged entries of offline_.
     sim::Duration pause_ = sim::Duration::zero();  // Before the next heartbeat.
     bool beats_at_once_ = false;                   // Send the next heartbeat without a pause.
-    bool answered_pending_ = false;                // The shutdown request was answered.
+    bool responses_pending_ = false;               // The shutdown request was answered.
     sim::Condition changed_;
     sim::Condition due_;
 };

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "model/facts/zk.h"
+#include "model/events/zk.h"
 #include "model/znodes/paths.h"
 #include "sim/process.h"
 #include "sim/sync/condition.h"
@@ -91,9 +91,9 @@ void ConfigReader::follow_notifications(sim::Fiber& fiber) {
         is_due = true;
         due.notify_all();
     };
-    const znodes::Subscription changes =
+    const znodes::HandlerRegistration changes =
         zookeeper_.on_event(znodes::kConfigChangesPath, [&](zookeeper::EventType) { wake(); });
-    const znodes::Subscription sessions = zookeeper_.on_expiry({.after_new_session = wake});
+    const znodes::HandlerRegistration sessions = zookeeper_.on_expiry({.after_new_session = wake});
     while (due.wait_until(fiber, sim::Deadline::never(), [&] { return is_due; })) {
         is_due = false;
         take_notifications(fiber);

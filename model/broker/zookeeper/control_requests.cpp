@@ -65,8 +65,8 @@ wire::LeaderAndIsrResponse ControlRequests::leader_and_isr(
     response.error_code = admit(fiber, ControlRequest::kLeaderAndIsr, request);
     if (response.error_code == ErrorCode::kNone) read_settings_of_new_logs(fiber, request);
     for (const Topic& topic : request.topic_states) {
-        auto& answered = response.topics.emplace_back();
-        answered.topic_id = topic.topic_id;
+        auto& responded = response.topics.emplace_back();
+        responded.topic_id = topic.topic_id;
         for (const Topic::PartitionState& state : topic.partition_states) {
             ErrorCode error = response.error_code;
             if (error == ErrorCode::kNone) {
@@ -79,7 +79,7 @@ wire::LeaderAndIsrResponse ControlRequests::leader_and_isr(
                                         state.partition_epoch, state.isr, to_string(error)},
                     {.changed = changed_unless(error)});
             }
-            answered.partition_errors.push_back({state.partition_index, error});
+            responded.partition_errors.push_back({state.partition_index, error});
             response.partition_errors.push_back({topic.topic_name, state.partition_index, error});
         }
     }

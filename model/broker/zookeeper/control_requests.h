@@ -5,7 +5,7 @@
 #include "model/broker/membership.h"
 #include "model/broker/zookeeper/config_reader.h"
 #include "model/broker/zookeeper/metadata_cache.h"
-#include "model/facts/zk.h"
+#include "model/events/zk.h"
 #include "model/log/manager/log_manager.h"
 #include "model/replication/replica_manager.h"
 #include "model/wire/messages/leader_and_isr.h"
@@ -28,7 +28,7 @@ public:
     /// Requires: all of them outlive this object.
     struct Options {
         const config::BrokerConfig& config;
-        const Membership& membership;
+        const ClusterMembership& membership;
         log::LogManager& logs;
         ZkMetadataCache& cache;
         ConfigReader& configs;

@@ -21,7 +21,7 @@ namespace assize::model::broker {
 /// exists. If all log directories fail, it returns without closing the session.
 /// Source: Kafka 3.9, KafkaServer. Departs: it also exits if its session expires while it loads its
 /// logs.
-class ZkMembership final : public Membership, private metadata::MetadataPublisher {
+class ZkMembership final : public ClusterMembership, private metadata::MetadataPublisher {
 public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open;
     /// `setup.cluster_id` is the one in ZooKeeper; `owner` calls run() and destroys this object.

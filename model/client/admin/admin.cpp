@@ -63,18 +63,18 @@ Admin::Admin(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::Adm
 AdminResult<wire::MetadataResponse> Admin::metadata(sim::Fiber& fiber, std::string_view topic) {
     wire::MetadataRequest request{.allow_auto_topic_creation = false};
     request.topics->push_back({.name = std::string(topic)});
-    auto answer = TRY(ask_any(fiber, request, versions::kMetadata));
-    connections_.learn(fiber.process().simulation(), answer);
-    TRY(first_verdict(answer.topics));
-    return answer;
+    auto response = TRY(ask_any(fiber, request, versions::kMetadata));
+    connections_.learn(fiber.process().simulation(), response);
+    TRY(first_verdict(response.topics));
+    return response;
 }
 
 AdminResult<std::shared_ptr<rpc::Client>> Admin::find_controller(sim::Fiber& fiber) {
     if (controller_) return controller_;
     const wire::MetadataRequest no_topics{.allow_auto_topic_creation = false};
-    const auto answer = TRY(ask_any(fiber, no_topics, versions::kMetadata));
-    connections_.learn(fiber.process().simulation(), answer);
-    controller_ = connections_.to(BrokerId(answer.controller_id));
+    const auto response = TRY(ask_any(fiber, no_topics, versions::kMetadata));
+    connections_.learn(fiber.process().simulation(), response);
+    controller_ = connections_.to(BrokerId(response.controller_id));
     if (controller_) return controller_;
     return admin_failure(ErrorCode::kNotController, "no controller is known");
 }
@@ -83,9 +83,9 @@ AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) 
     const wire::CreateTopicsRequest request{.topics = {wire_topic(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<Uuid> {
-        const auto answer = TRY(ask_controller(fiber, request, versions::kCreateTopics));
-        const auto told = TRY(first_item(answer.topics));
-        return told.topic_id;
+        const auto response = TRY(ask_controller(fiber, request, versions::kCreateTopics));
+        const auto reported = TRY(first_item(response.topics));
+        return reported.topic_id;
     });
 }
 
@@ -93,8 +93,8 @@ AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic)
     const wire::DeleteTopicsRequest request{.topic_names = {std::string(topic)},
                                             .timeout_ms = timeout_ms()};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_controller(fiber, request, versions::kDeleteTopics));
-        return first_verdict(answer.responses);
+        const auto response = TRY(ask_controller(fiber, request, versions::kDeleteTopics));
+        return first_verdict(response.responses);
     });
 }
 
@@ -104,18 +104,18 @@ AdminResult<void> Admin::create_partitions(sim::Fiber& fiber, std::string_view t
     request.topics.push_back(
         {.name = std::string(topic), .count = count, .assignments = std::nullopt});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_controller(fiber, request, versions::kCreatePartitions));
-        return first_verdict(answer.results);
+        const auto response = TRY(ask_controller(fiber, request, versions::kCreatePartitions));
+        return first_verdict(response.results);
     });
 }
 
 AdminResult<std::vector<DescribedPartition>> Admin::describe_topic(sim::Fiber& fiber,
                                                                    std::string_view topic) {
     const auto known = TRY(retry(fiber, [&] { return metadata(fiber, topic); }));
-    auto told = known.topics.front().partitions;
-    std::ranges::sort(told, {}, &wire::MetadataResponse::Topic::Partition::partition_index);
+    auto reported = known.topics.front().partitions;
+    std::ranges::sort(reported, {}, &wire::MetadataResponse::Topic::Partition::partition_index);
     std::vector<DescribedPartition> partitions;
-    for (const auto& partition : told) {
+    for (const auto& partition : reported) {
         DescribedPartition described{.leader = std::nullopt,
                                      .leader_epoch = std::nullopt,
                                      .replicas = from_the_wire(partition.replica_nodes),
@@ -135,9 +135,9 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
     request.topics.front().partitions.push_back(
         {.partition_index = partition.partition, .offset = before ? before->value() : -1});
     return retry(fiber, [&]() -> AdminResult<Offset> {
-        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kDeleteRecords));
-        const auto told = TRY(first_partition(answer.topics));
-        return Offset(told.low_watermark);
+        const auto response = TRY(ask_leader(fiber, partition, request, versions::kDeleteRecords));
+        const auto reported = TRY(first_partition(response.topics));
+        return Offset(reported.low_watermark);
     });
 }
 
@@ -163,10 +163,10 @@ AdminResult<ListedOffset> Admin::offset_at(sim::Fiber& fiber, const TopicPartiti
     request.topics.front().partitions.push_back(
         {.partition_index = partition.partition, .timestamp = timestamp});
     return retry(fiber, [&]() -> AdminResult<ListedOffset> {
-        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kListOffsets));
-        const auto told = TRY(first_partition(answer.topics));
-        ListedOffset listed{.offset = Offset(told.offset), .leader_epoch = std::nullopt};
-        if (told.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(told.leader_epoch);
+        const auto response = TRY(ask_leader(fiber, partition, request, versions::kListOffsets));
+        const auto reported = TRY(first_partition(response.topics));
+        ListedOffset listed{.offset = Offset(reported.offset), .leader_epoch = std::nullopt};
+        if (reported.leader_epoch >= 0) listed.leader_epoch = LeaderEpoch(reported.leader_epoch);
         return listed;
     });
 }
@@ -178,11 +178,11 @@ std::map<TopicPartition, Offset> Admin::list_offsets(sim::Fiber& fiber,
     for (const std::string& topic : topics) {
         const auto known = metadata(fiber, topic);
         if (!known) continue;
-        for (const auto& told : known->topics.front().partitions) {
-            wire::topic_in(by_leader[BrokerId(told.leader_id)], topic,
+        for (const auto& reported : known->topics.front().partitions) {
+            wire::topic_in(by_leader[BrokerId(reported.leader_id)], topic,
                            &wire::ListOffsetsRequest::Topic::name)
                 .partitions.push_back(
-                    {.partition_index = told.partition_index, .timestamp = timestamp});
+                    {.partition_index = reported.partition_index, .timestamp = timestamp});
         }
     }
     std::map<TopicPartition, Offset> offsets;
@@ -190,20 +190,20 @@ std::map<TopicPartition, Offset> Admin::list_offsets(sim::Fiber& fiber,
         const auto connection = connections_.to(leader);
         if (!connection) continue;
         const wire::ListOffsetsRequest request{.replica_id = -1, .topics = std::move(asked)};
-        const auto answer = connection->call(fiber, request, versions::kListOffsets);
-        if (!answer) continue;
-        for (const auto& topic : answer->topics) {
-            for (const auto& told : topic.partitions) {
-                if (told.error_code != ErrorCode::kNone) continue;
-                offsets.emplace(TopicPartition{topic.name, told.partition_index},
-                                Offset(told.offset));
+        const auto response = connection->call(fiber, request, versions::kListOffsets);
+        if (!response) continue;
+        for (const auto& topic : response->topics) {
+            for (const auto& reported : topic.partitions) {
+                if (reported.error_code != ErrorCode::kNone) continue;
+                offsets.emplace(TopicPartition{topic.name, reported.partition_index},
+                                Offset(reported.offset));
             }
         }
     }
     return offsets;
 }
 
-AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource,
+AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigTarget resource,
                                       std::string_view name, std::string_view key,
                                       std::optional<std::string> value) {
     constexpr std::int8_t kSet = 0;
@@ -215,25 +215,25 @@ AdminResult<void> Admin::alter_config(sim::Fiber& fiber, ConfigResource resource
                                                  .config_operation = value ? kSet : kDelete,
                                                  .value = std::move(value)});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kIncrementalAlterConfigs));
-        return first_verdict(answer.responses);
+        const auto response = TRY(ask_any(fiber, request, versions::kIncrementalAlterConfigs));
+        return first_verdict(response.responses);
     });
 }
 
 AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& partition,
-                                      Election election) {
+                                      RequestedElection election) {
     wire::ElectLeadersRequest request{.election_type = static_cast<std::int8_t>(election),
                                       .timeout_ms = timeout_ms()};
     request.topic_partitions->push_back(
         {.topic = partition.topic, .partitions = {partition.partition}});
     // Only the request is repeated, as in Kafka's client, and not an election that was refused.
-    const auto answer = retry(fiber, [&]() -> AdminResult<wire::ElectLeadersResponse> {
+    const auto reply = retry(fiber, [&]() -> AdminResult<wire::ElectLeadersResponse> {
         auto response = TRY(ask_controller(fiber, request, versions::kElectLeaders));
         TRY(admin_verdict(response.error_code));
         return response;
     });
-    if (!answer) return sim::Failure(answer.error());
-    const auto& topics = answer->replica_election_results;
+    if (!reply) return sim::Failure(reply.error());
+    const auto& topics = reply->replica_election_results;
     if (topics.empty()) return empty_metadata_error();
     return first_verdict(topics.front().partition_result);
 }
@@ -246,11 +246,11 @@ AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& parti
     asked.partition_index = partition.partition;
     if (replicas) asked.replicas = on_the_wire(*replicas);
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer =
+        const auto response =
             TRY(ask_controller(fiber, request, versions::kAlterPartitionReassignments));
-        TRY(admin_verdict(answer.error_code, answer.error_message));
-        if (answer.responses.empty()) return empty_metadata_error();
-        return first_verdict(answer.responses.front().partitions);
+        TRY(admin_verdict(response.error_code, response.error_message));
+        if (response.responses.empty()) return empty_metadata_error();
+        return first_verdict(response.responses.front().partitions);
     });
 }
 
@@ -270,8 +270,8 @@ AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {
     }
     const wire::UnregisterBrokerRequest request{.broker_id = broker.value()};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kUnregisterBroker));
-        return admin_verdict(answer.error_code, answer.error_message);
+        const auto response = TRY(ask_any(fiber, request, versions::kUnregisterBroker));
+        return admin_verdict(response.error_code, response.error_message);
     });
 }
 

@@ -60,9 +60,9 @@ struct ListedOffset {
 };
 
 /// The replicas that can become leader.
-enum class Election : std::int8_t { kPreferred = 0, kUnclean = 1 };
+enum class RequestedElection : std::int8_t { kPreferred = 0, kUnclean = 1 };
 
-enum class ConfigResource : std::int8_t { kTopic = 2, kBroker = 4 };
+enum class ConfigTarget : std::int8_t { kTopic = 2, kBroker = 4 };
 
 struct DescribedMember {
     std::string member_id;
@@ -130,7 +130,7 @@ struct HangingTransaction {
 
 /// The clients to which a quota applies: the types `user`, `client-id` or both, each with a name,
 /// or with none for the default.
-using QuotaEntity = std::map<std::string, std::optional<std::string>>;
+using ClientQuotaEntity = std::map<std::string, std::optional<std::string>>;
 
 /// Admin client. Sends requests to any broker, which forwards those for the controller. Brokers
 /// with ZooKeeper forward nothing: the client finds their controller by Metadata. Retries
@@ -168,12 +168,11 @@ public:
                                                   std::int64_t timestamp);
 
     /// Sets one key, or resets it to its default.
-    AdminResult<void> alter_config(sim::Fiber& fiber, ConfigResource resource,
-                                   std::string_view name, std::string_view key,
-                                   std::optional<std::string> value);
+    AdminResult<void> alter_config(sim::Fiber& fiber, ConfigTarget resource, std::string_view name,
+                                   std::string_view key, std::optional<std::string> value);
 
     AdminResult<void> elect_leader(sim::Fiber& fiber, const TopicPartition& partition,
-                                   Election election);
+                                   RequestedElection election);
     /// Reassigns a partition to these brokers, or cancels the reassignment. Returns when it has
     /// begun.
     AdminResult<void> reassign(sim::Fiber& fiber, const TopicPartition& partition,
@@ -191,7 +190,7 @@ public:
     AdminResult<DescribedGroup> describe_group(sim::Fiber& fiber, std::string_view group);
     /// Returns the committed offsets of the group. Kafka's default is kNo.
     AdminResult<Offsets> group_offsets(sim::Fiber& fiber, std::string_view group,
-                                       RequireStable require_stable);
+                                       StableOffsets require_stable);
     /// Commits an offset for a group. Fails: UNKNOWN_MEMBER_ID if the group has members.
     AdminResult<void> alter_group_offset(sim::Fiber& fiber, std::string_view group,
                                          const TopicPartition& partition, Offset offset);
@@ -226,7 +225,7 @@ public:
                                              std::string_view mechanism,
                                              const std::optional<std::string>& password);
     /// Sets a quota such as `producer_byte_rate`, or removes it.
-    AdminResult<void> alter_quota(sim::Fiber& fiber, const QuotaEntity& entity,
+    AdminResult<void> alter_quota(sim::Fiber& fiber, const ClientQuotaEntity& entity,
                                   std::string_view key, std::optional<std::int64_t> value);
 
 private:

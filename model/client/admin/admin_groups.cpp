@@ -17,13 +17,13 @@ namespace {
 using GroupInResponse = wire::ConsumerGroupDescribeResponse::Group;
 using ClassicGroupInResponse = wire::DescribeGroupsResponse::Group;
 
-DescribedMember described(const GroupInResponse::Member& told) {
-    DescribedMember member{.member_id = told.member_id,
-                           .instance_id = told.instance_id,
-                           .client_id = told.client_id,
+DescribedMember described(const GroupInResponse::Member& reported) {
+    DescribedMember member{.member_id = reported.member_id,
+                           .instance_id = reported.instance_id,
+                           .client_id = reported.client_id,
                            .assignment = {},
-                           .epoch = told.member_epoch};
-    for (const auto& topic : told.assignment.topic_partitions) {
+                           .epoch = reported.member_epoch};
+    for (const auto& topic : reported.assignment.topic_partitions) {
         for (const std::int32_t partition : topic.partitions) {
             member.assignment.push_back({topic.topic_name, partition});
         }
@@ -31,37 +31,37 @@ DescribedMember described(const GroupInResponse::Member& told) {
     return member;
 }
 
-DescribedMember described(const ClassicGroupInResponse::Member& told) {
-    const auto assignment = group::decode_assignment(told.member_assignment);
-    return {.member_id = told.member_id,
-            .instance_id = told.group_instance_id,
-            .client_id = told.client_id,
+DescribedMember described(const ClassicGroupInResponse::Member& reported) {
+    const auto assignment = group::decode_assignment(reported.member_assignment);
+    return {.member_id = reported.member_id,
+            .instance_id = reported.group_instance_id,
+            .client_id = reported.client_id,
             .assignment =
                 assignment ? group::partitions_of(*assignment) : std::vector<TopicPartition>(),
             .epoch = std::nullopt};
 }
 
-DescribedGroup described(const GroupInResponse& told, BrokerId coordinator) {
-    DescribedGroup group{.group = told.group_id,
+DescribedGroup described(const GroupInResponse& reported, BrokerId coordinator) {
+    DescribedGroup group{.group = reported.group_id,
                          .type = "consumer",
-                         .state = told.group_state,
-                         .assignor = told.assignor_name,
+                         .state = reported.group_state,
+                         .assignor = reported.assignor_name,
                          .coordinator = coordinator,
-                         .epoch = told.group_epoch,
+                         .epoch = reported.group_epoch,
                          .members = {}};
-    for (const auto& member : told.members) group.members.push_back(described(member));
+    for (const auto& member : reported.members) group.members.push_back(described(member));
     return group;
 }
 
-DescribedGroup described(const ClassicGroupInResponse& told, BrokerId coordinator) {
-    DescribedGroup group{.group = told.group_id,
+DescribedGroup described(const ClassicGroupInResponse& reported, BrokerId coordinator) {
+    DescribedGroup group{.group = reported.group_id,
                          .type = "classic",
-                         .state = told.group_state,
-                         .assignor = told.protocol_data,
+                         .state = reported.group_state,
+                         .assignor = reported.protocol_data,
                          .coordinator = coordinator,
                          .epoch = std::nullopt,
                          .members = {}};
-    for (const auto& member : told.members) group.members.push_back(described(member));
+    for (const auto& member : reported.members) group.members.push_back(described(member));
     return group;
 }
 
@@ -71,13 +71,13 @@ DescribedGroup described(const ClassicGroupInResponse& told, BrokerId coordinato
 AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string_view group) {
     const auto attempt = [&](Coordinator& coordinator) -> AdminResult<DescribedGroup> {
         const wire::ConsumerGroupDescribeRequest modern{.group_ids = {std::string(group)}};
-        const auto answer =
+        const auto response =
             TRY(ask_broker(fiber, coordinator, modern, versions::kConsumerGroupDescribe));
-        const auto told = first_item(answer.groups);
-        if (told) return described(*told, coordinator.broker());
-        if (told.error().code != wire::ErrorCode::kGroupIdNotFound &&
-            told.error().code != wire::ErrorCode::kUnsupportedVersion) {
-            return sim::Failure(told.error());
+        const auto reported = first_item(response.groups);
+        if (reported) return described(*reported, coordinator.broker());
+        if (reported.error().code != wire::ErrorCode::kGroupIdNotFound &&
+            reported.error().code != wire::ErrorCode::kUnsupportedVersion) {
+            return sim::Failure(reported.error());
         }
 
         const wire::DescribeGroupsRequest classic{.groups = {std::string(group)}};
@@ -93,7 +93,7 @@ AdminResult<DescribedGroup> Admin::describe_group(sim::Fiber& fiber, std::string
 }
 
 AdminResult<Offsets> Admin::group_offsets(sim::Fiber& fiber, std::string_view group,
-                                          RequireStable require_stable) {
+                                          StableOffsets require_stable) {
     const auto attempt = [&](Coordinator& coordinator) -> AdminResult<Offsets> {
         const auto committed = fetch_offsets(
             fiber, coordinator, {.partitions = std::nullopt, .require_stable = require_stable});
@@ -114,8 +114,8 @@ AdminResult<void> Admin::alter_group_offset(sim::Fiber& fiber, std::string_view 
     request.topics.push_back(
         {.name = partition.topic, .partitions = {{partition.partition, offset.value()}}});
     const auto attempt = [&](Coordinator& coordinator) -> AdminResult<void> {
-        const auto answer = TRY(ask_broker(fiber, coordinator, request, kLastVersionWithNames));
-        return admin_verdict(first_error(answer));
+        const auto response = TRY(ask_broker(fiber, coordinator, request, kLastVersionWithNames));
+        return admin_verdict(first_error(response));
     };
     return ask_coordinator(fiber, CoordinatorType::kGroup, group, attempt);
 }

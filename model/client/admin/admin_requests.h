@@ -28,19 +28,19 @@ inline auto empty_metadata_error() {
 
 /// Returns the error of a request without a response. Only a refused login is not retried.
 inline auto admin_failure(rpc::RpcError error) {
-    const bool is_refused = error == rpc::RpcError::kAuthenticationFailed;
-    return admin_failure(
-        is_refused ? wire::ErrorCode::kSaslAuthenticationFailed : wire::ErrorCode::kRequestTimedOut,
-        std::string(to_string(error)));
+    const bool is_rejected = error == rpc::RpcError::kAuthenticationFailed;
+    return admin_failure(is_rejected ? wire::ErrorCode::kSaslAuthenticationFailed
+                                     : wire::ErrorCode::kRequestTimedOut,
+                         std::string(to_string(error)));
 }
 
 /// Sends a request over a connection, or to a Coordinator, and waits for the response.
 template <class Request>
 AdminResult<typename Request::Response> ask_broker(sim::Fiber& fiber, auto& broker,
                                                    const Request& request, std::int16_t version) {
-    auto answer = broker.call(fiber, request, version);
-    if (!answer) return admin_failure(answer.error());
-    return std::move(*answer);
+    auto response = broker.call(fiber, request, version);
+    if (!response) return admin_failure(response.error());
+    return std::move(*response);
 }
 
 /// Returns the result of a request for one item from its error in the response.
@@ -93,9 +93,9 @@ auto Admin::retry(sim::Fiber& fiber, Attempt attempt) {
 template <class Request>
 AdminResult<typename Request::Response> Admin::ask_any(sim::Fiber& fiber, const Request& request,
                                                        std::int16_t version) {
-    const std::uint32_t refused = connections_.refused_logins();
+    const std::uint32_t rejected = connections_.rejected_logins();
     const auto connection = connections_.await_any(fiber, fiber.after(config_.request_timeout));
-    if (!connection && refused != connections_.refused_logins()) {
+    if (!connection && rejected != connections_.rejected_logins()) {
         return admin_failure(rpc::RpcError::kAuthenticationFailed);
     }
     if (!connection) {
@@ -112,14 +112,14 @@ AdminResult<typename Request::Response> Admin::ask_controller(sim::Fiber& fiber,
                                                               std::int16_t version) {
     if (config_.release == config::Release::k4_4) return ask_any(fiber, request, version);
     const auto controller = TRY(find_controller(fiber));
-    auto answer = controller->call(fiber, request, version);
+    auto response = controller->call(fiber, request, version);
     const auto has_moved = [](wire::ErrorCode code) {
         return code == wire::ErrorCode::kNotController;
     };
-    if (answer && !has_moved(first_error(*answer, has_moved))) return std::move(*answer);
+    if (response && !has_moved(first_error(*response, has_moved))) return std::move(*response);
     controller_.reset();
-    if (answer) return admin_failure(wire::ErrorCode::kNotController);
-    return admin_failure(answer.error());
+    if (response) return admin_failure(wire::ErrorCode::kNotController);
+    return admin_failure(response.error());
 }
 
 // Sends a request to the leader of a partition, according to the metadata of any broker.
@@ -129,9 +129,9 @@ AdminResult<typename Request::Response> Admin::ask_leader(sim::Fiber& fiber,
                                                           const Request& request,
                                                           std::int16_t version) {
     const auto known = TRY(metadata(fiber, partition.topic));
-    for (const auto& told : known.topics.front().partitions) {
-        if (told.partition_index != partition.partition) continue;
-        const auto connection = connections_.to(BrokerId(told.leader_id));
+    for (const auto& reported : known.topics.front().partitions) {
+        if (reported.partition_index != partition.partition) continue;
+        const auto connection = connections_.to(BrokerId(reported.leader_id));
         if (!connection) return admin_failure(wire::ErrorCode::kLeaderNotAvailable);
         return ask_broker(fiber, *connection, request, version);
     }

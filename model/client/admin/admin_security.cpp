@@ -3,7 +3,7 @@
 #include "model/client/admin/admin.h"
 #include "model/client/admin/admin_requests.h"
 #include "model/client/versions.h"
-#include "model/facts/security.h"
+#include "model/events/security.h"
 #include "model/security/scram.h"
 #include "model/wire/messages/alter_client_quotas.h"
 #include "model/wire/messages/alter_user_scram_credentials.h"
@@ -39,9 +39,9 @@ AdminResult<void> Admin::create_acl(sim::Fiber& fiber, const security::AclBindin
     const wire::CreateAclsRequest request{
         .creations = {acl_on_the_wire<wire::CreateAclsRequest::Creation>(acl)}};
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kCreateAcls));
+        const auto response = TRY(ask_any(fiber, request, versions::kCreateAcls));
         return note_change(fiber, {"acl", acl.principal, acl.resource_name, false},
-                           first_verdict(answer.results));
+                           first_verdict(response.results));
     });
 }
 
@@ -49,9 +49,9 @@ AdminResult<bool> Admin::delete_acl(sim::Fiber& fiber, const security::AclBindin
     const wire::DeleteAclsRequest request{
         .filters = {acl_on_the_wire<wire::DeleteAclsRequest::Filter>(acl)}};
     return retry(fiber, [&]() -> AdminResult<bool> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kDeleteAcls));
-        const auto told = TRY(first_item(answer.filter_results));
-        if (told.matching_acls.empty()) return false;
+        const auto response = TRY(ask_any(fiber, request, versions::kDeleteAcls));
+        const auto reported = TRY(first_item(response.filter_results));
+        if (reported.matching_acls.empty()) return false;
         return note_change(fiber, {"acl", acl.principal, acl.resource_name, true}, {}).has_value();
     });
 }
@@ -75,13 +75,13 @@ AdminResult<void> Admin::alter_scram_credential(sim::Fiber& fiber, std::string_v
         request.deletions.push_back({std::string(user), number});
     }
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kAlterUserScramCredentials));
+        const auto response = TRY(ask_any(fiber, request, versions::kAlterUserScramCredentials));
         return note_change(fiber, {"credential", user, to_string(known), !password},
-                           first_verdict(answer.results));
+                           first_verdict(response.results));
     });
 }
 
-AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const QuotaEntity& entity,
+AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const ClientQuotaEntity& entity,
                                      std::string_view key, std::optional<std::int64_t> value) {
     wire::AlterClientQuotasRequest request;
     auto& entry = request.entries.emplace_back();
@@ -90,8 +90,8 @@ AdminResult<void> Admin::alter_quota(sim::Fiber& fiber, const QuotaEntity& entit
                          .value = static_cast<wire::Float64>(value.value_or(0)),
                          .remove = !value});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_any(fiber, request, versions::kAlterClientQuotas));
-        return note_change(fiber, {"quota", key, "", !value}, first_verdict(answer.entries));
+        const auto response = TRY(ask_any(fiber, request, versions::kAlterClientQuotas));
+        return note_change(fiber, {"quota", key, "", !value}, first_verdict(response.entries));
     });
 }
 

@@ -17,20 +17,20 @@ namespace {
 
 constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
 
-DescribedTransaction described(const wire::DescribeTransactionsResponse::TransactionState& told,
+DescribedTransaction described(const wire::DescribeTransactionsResponse::TransactionState& reported,
                                BrokerId coordinator) {
-    DescribedTransaction transaction{.transactional_id = told.transactional_id,
+    DescribedTransaction transaction{.transactional_id = reported.transactional_id,
                                      .coordinator = coordinator,
-                                     .state = told.transaction_state,
-                                     .producer_id = told.producer_id,
-                                     .producer_epoch = told.producer_epoch,
-                                     .timeout = kMillisecond * told.transaction_timeout_ms,
+                                     .state = reported.transaction_state,
+                                     .producer_id = reported.producer_id,
+                                     .producer_epoch = reported.producer_epoch,
+                                     .timeout = kMillisecond * reported.transaction_timeout_ms,
                                      .began_at_ms = std::nullopt,
                                      .partitions = {}};
-    if (told.transaction_start_time_ms >= 0) {
-        transaction.began_at_ms = told.transaction_start_time_ms;
+    if (reported.transaction_start_time_ms >= 0) {
+        transaction.began_at_ms = reported.transaction_start_time_ms;
     }
-    for (const auto& topic : told.topics) {
+    for (const auto& topic : reported.topics) {
         for (const std::int32_t partition : topic.partitions) {
             transaction.partitions.push_back({topic.topic, partition});
         }
@@ -39,15 +39,15 @@ DescribedTransaction described(const wire::DescribeTransactionsResponse::Transac
 }
 
 DescribedProducer described(
-    const wire::DescribeProducersResponse::Topic::Partition::ActiveProducer& told) {
-    DescribedProducer producer{.producer_id = told.producer_id,
-                               .producer_epoch = told.producer_epoch,
-                               .last_sequence = told.last_sequence,
-                               .last_timestamp_ms = told.last_timestamp,
-                               .coordinator_epoch = told.coordinator_epoch,
+    const wire::DescribeProducersResponse::Topic::Partition::ActiveProducer& reported) {
+    DescribedProducer producer{.producer_id = reported.producer_id,
+                               .producer_epoch = reported.producer_epoch,
+                               .last_sequence = reported.last_sequence,
+                               .last_timestamp_ms = reported.last_timestamp,
+                               .coordinator_epoch = reported.coordinator_epoch,
                                .transaction_started_at = std::nullopt};
-    if (told.current_txn_start_offset >= 0) {
-        producer.transaction_started_at = Offset(told.current_txn_start_offset);
+    if (reported.current_txn_start_offset >= 0) {
+        producer.transaction_started_at = Offset(reported.current_txn_start_offset);
     }
     return producer;
 }
@@ -76,11 +76,12 @@ AdminResult<std::vector<ListedTransaction>> Admin::list_transactions(
         const auto metadata = TRY(ask_any(fiber, no_topics, versions::kMetadata));
         Listed listed;
         for (const BrokerId broker : connections_.learn(fiber.process().simulation(), metadata)) {
-            const auto answer = TRY(ask_broker(fiber, *connections_.to(broker), request_for(filter),
-                                               versions::kListTransactions));
-            TRY(admin_verdict(answer.error_code));
-            for (const auto& told : answer.transaction_states) {
-                listed.push_back({told.transactional_id, told.producer_id, told.transaction_state});
+            const auto response = TRY(ask_broker(fiber, *connections_.to(broker),
+                                                 request_for(filter), versions::kListTransactions));
+            TRY(admin_verdict(response.error_code));
+            for (const auto& reported : response.transaction_states) {
+                listed.push_back(
+                    {reported.transactional_id, reported.producer_id, reported.transaction_state});
             }
         }
         std::ranges::sort(listed, {}, &ListedTransaction::transactional_id);
@@ -93,10 +94,10 @@ AdminResult<DescribedTransaction> Admin::describe_transaction(sim::Fiber& fiber,
     const wire::DescribeTransactionsRequest request{
         .transactional_ids = {std::string(transactional_id)}};
     const auto attempt = [&](Coordinator& coordinator) -> AdminResult<DescribedTransaction> {
-        const auto answer =
+        const auto response =
             TRY(ask_broker(fiber, coordinator, request, versions::kDescribeTransactions));
-        const auto told = TRY(first_item(answer.transaction_states));
-        return described(told, coordinator.broker());
+        const auto reported = TRY(first_item(response.transaction_states));
+        return described(reported, coordinator.broker());
     };
     return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id, attempt);
 }
@@ -115,11 +116,12 @@ AdminResult<std::vector<DescribedProducer>> Admin::describe_producers(
     wire::DescribeProducersRequest request;
     request.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
     return retry(fiber, [&]() -> AdminResult<std::vector<DescribedProducer>> {
-        const auto answer =
+        const auto response =
             TRY(ask_leader(fiber, partition, request, versions::kDescribeProducers));
-        const auto told = TRY(first_partition(answer.topics));
+        const auto reported = TRY(first_partition(response.topics));
         std::vector<DescribedProducer> producers;
-        for (const auto& producer : told.active_producers) producers.push_back(described(producer));
+        for (const auto& producer : reported.active_producers)
+            producers.push_back(described(producer));
         return producers;
     });
 }
@@ -134,8 +136,9 @@ AdminResult<void> Admin::abort_transaction(sim::Fiber& fiber,
     marker.coordinator_epoch = transaction.coordinator_epoch;
     marker.topics.push_back({.name = partition.topic, .partition_indexes = {partition.partition}});
     return retry(fiber, [&]() -> AdminResult<void> {
-        const auto answer = TRY(ask_leader(fiber, partition, request, versions::kWriteTxnMarkers));
-        return admin_verdict(wire::first_error(answer));
+        const auto response =
+            TRY(ask_leader(fiber, partition, request, versions::kWriteTxnMarkers));
+        return admin_verdict(wire::first_error(response));
     });
 }
 
@@ -143,8 +146,9 @@ AdminResult<void> Admin::fence_producers(sim::Fiber& fiber, std::string_view tra
     const wire::InitProducerIdRequest request{.transactional_id = std::string(transactional_id),
                                               .transaction_timeout_ms = timeout_ms()};
     const auto attempt = [&](Coordinator& coordinator) -> AdminResult<void> {
-        const auto answer = TRY(ask_broker(fiber, coordinator, request, versions::kInitProducerId));
-        return admin_verdict(answer.error_code);
+        const auto response =
+            TRY(ask_broker(fiber, coordinator, request, versions::kInitProducerId));
+        return admin_verdict(response.error_code);
     };
     return ask_coordinator(fiber, CoordinatorType::kTransaction, transactional_id, attempt);
 }

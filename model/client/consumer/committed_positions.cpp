@@ -25,10 +25,10 @@ CommittedPositions::CommittedPositions(const config::ConsumerConfig& config,
       tasks_(tasks),
       backoff_(config.retry_backoff, config.retry_backoff_max),
       random_(random),
-      require_stable_(bug == PlantedBug::kFetchUnstableOffsets ? RequireStable::kNo
-                                                               : RequireStable::kYes) {}
+      require_stable_(bug == PlantedBug::kFetchUnstableOffsets ? StableOffsets::kNo
+                                                               : StableOffsets::kYes) {}
 
-sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::fetch(
+sim::Result<FetchedOffsets, wire::ErrorCode> CommittedPositions::fetch(
     sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline) {
     for (std::uint32_t failures = 1;; ++failures) {
         auto offsets = attempt(fiber, partitions, deadline);
@@ -39,7 +39,7 @@ sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::fetch(
     }
 }
 
-sim::Result<CommittedOffsets, wire::ErrorCode> CommittedPositions::attempt(
+sim::Result<FetchedOffsets, wire::ErrorCode> CommittedPositions::attempt(
     sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline) {
     TRY(coordinator_.find(fiber, deadline));
     return fetch_offsets(
@@ -59,7 +59,7 @@ void CommittedPositions::look_up() {
     if (questions.empty()) return;
     under_way_ = true;
     tasks_.spawn([this, questions](sim::Fiber& fiber) {
-        answer(fiber, questions);
+        respond(fiber, questions);
         under_way_ = false;
         assignment_.work.notify_all();
         assignment_.arrived.notify_all();
@@ -75,7 +75,7 @@ CommittedPositions::Queries CommittedPositions::without_position() const {
     return questions;
 }
 
-void CommittedPositions::answer(sim::Fiber& fiber, const Queries& questions) {
+void CommittedPositions::respond(sim::Fiber& fiber, const Queries& questions) {
     const std::vector<TopicPartition> partitions = sim::keys_of(questions);
     const auto offsets = attempt(fiber, partitions, fiber.after(config_.request_timeout));
     if (!offsets) {
@@ -86,14 +86,14 @@ void CommittedPositions::answer(sim::Fiber& fiber, const Queries& questions) {
     }
     failures_ = 0;
     for (const auto& [partition, version] : questions) {
-        PartitionState* state = assignment_.find(partition);
+        TopicPartitionState* state = assignment_.find(partition);
         const auto committed = offsets->find(partition);
         if (!state || state->version() != version || committed == offsets->end()) continue;
         begin_at(fiber, *state, committed->second);
     }
 }
 
-void CommittedPositions::begin_at(sim::Fiber& fiber, PartitionState& state,
+void CommittedPositions::begin_at(sim::Fiber& fiber, TopicPartitionState& state,
                                   const std::optional<OffsetAndMetadata>& committed) {
     if (committed) {
         state.resume_at(fiber.incarnation(), *committed, PositionReason::kCommitted, metadata_);

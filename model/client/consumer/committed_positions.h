@@ -37,7 +37,7 @@ public:
 
     /// Returns the committed offsets. Waits until no open transaction includes one.
     /// Fails: REQUEST_TIMED_OUT past the deadline; errors that are not retriable.
-    sim::Result<CommittedOffsets, wire::ErrorCode> fetch(
+    sim::Result<FetchedOffsets, wire::ErrorCode> fetch(
         sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline);
     /// Starts to look up the positions of partitions without one. Does nothing during an earlier
     /// attempt.
@@ -51,10 +51,10 @@ private:
     using Queries = std::map<TopicPartition, std::uint64_t>;
 
     Queries without_position() const;
-    sim::Result<CommittedOffsets, wire::ErrorCode> attempt(
+    sim::Result<FetchedOffsets, wire::ErrorCode> attempt(
         sim::Fiber& fiber, const std::vector<TopicPartition>& partitions, sim::Deadline deadline);
-    void answer(sim::Fiber& fiber, const Queries& questions);
-    void begin_at(sim::Fiber& fiber, PartitionState& state,
+    void respond(sim::Fiber& fiber, const Queries& questions);
+    void begin_at(sim::Fiber& fiber, TopicPartitionState& state,
                   const std::optional<OffsetAndMetadata>& committed);
     MemberIdentity identity() const;
 
@@ -65,7 +65,7 @@ private:
     sim::TaskGroup& tasks_;
     const Backoff backoff_;
     sim::Random random_;
-    const RequireStable require_stable_;
+    const StableOffsets require_stable_;
     Membership* member_ = nullptr;
     bool under_way_ = false;
     std::uint32_t failures_ = 0;  // Failed attempts of look_up(), in a row.

@@ -10,12 +10,13 @@
 
 namespace assize::model::client {
 
-std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::Partition& answer) {
+std::vector<AbortedTransaction> aborted_in(
+    const wire::FetchResponse::Response::Partition& response) {
     std::vector<AbortedTransaction> aborted;
-    if (!answer.aborted_transactions) return aborted;
-    for (const auto& told : *answer.aborted_transactions) {
-        aborted.push_back({.first_offset = Offset(told.first_offset),
-                           .producer_id = ProducerId(told.producer_id)});
+    if (!response.aborted_transactions) return aborted;
+    for (const auto& reported : *response.aborted_transactions) {
+        aborted.push_back({.first_offset = Offset(reported.first_offset),
+                           .producer_id = ProducerId(reported.producer_id)});
     }
     return aborted;
 }

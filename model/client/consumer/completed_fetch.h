@@ -24,7 +24,8 @@ struct AbortedTransaction {
 };
 
 /// Returns the aborted transactions that the response lists for one partition.
-std::vector<AbortedTransaction> aborted_in(const wire::FetchResponse::Response::Partition& answer);
+std::vector<AbortedTransaction> aborted_in(
+    const wire::FetchResponse::Response::Partition& response);
 
 /// Fetched bytes of one partition, and the position in them. Batches are decompressed
 /// one by one; control batches, aborted ones and records before the position are

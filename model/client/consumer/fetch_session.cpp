@@ -8,14 +8,15 @@ namespace assize::model::client {
 
 namespace {
 
-bool is_same_fetch(const FetchSession::Wanted& a, const FetchSession::Wanted& b) {
+bool is_same_fetch(const FetchSessionHandler::Wanted& a, const FetchSessionHandler::Wanted& b) {
     return a.topic_id == b.topic_id && a.fetch_offset == b.fetch_offset &&
            a.leader_epoch == b.leader_epoch && a.bytes_max == b.bytes_max;
 }
 
 }  // namespace
 
-void FetchSession::want(const TopicPartition& partition, const std::optional<Wanted>& wanted) {
+void FetchSessionHandler::want(const TopicPartition& partition,
+                               const std::optional<Wanted>& wanted) {
     const auto before = wanted_.find(partition);
     if (before == wanted_.end()) {
         if (!wanted) return;
@@ -31,7 +32,7 @@ void FetchSession::want(const TopicPartition& partition, const std::optional<Wan
     }
 }
 
-void FetchSession::begin(wire::FetchRequest& request) {
+void FetchSessionHandler::begin(wire::FetchRequest& request) {
     request.session_id = id_;
     request.session_epoch = epoch_;
     if (epoch_ == 0) {
@@ -48,7 +49,7 @@ void FetchSession::begin(wire::FetchRequest& request) {
     sent_.clear();
 }
 
-bool FetchSession::on_response(const wire::FetchResponse& response) {
+bool FetchSessionHandler::on_response(const wire::FetchResponse& response) {
     if (response.error_code != wire::ErrorCode::kNone) {
         begin_anew();
         return false;
@@ -62,13 +63,13 @@ bool FetchSession::on_response(const wire::FetchResponse& response) {
     return true;
 }
 
-void FetchSession::begin_anew() {
+void FetchSessionHandler::begin_anew() {
     id_ = 0;
     epoch_ = 0;
 }
 
-void FetchSession::add(wire::FetchRequest& request, const TopicPartition& partition,
-                       const Wanted& wanted) {
+void FetchSessionHandler::add(wire::FetchRequest& request, const TopicPartition& partition,
+                              const Wanted& wanted) {
     auto& topic =
         wire::topic_in(request.topics, partition.topic, &wire::FetchRequest::Topic::topic);
     topic.topic_id = wanted.topic_id;
@@ -79,8 +80,8 @@ void FetchSession::add(wire::FetchRequest& request, const TopicPartition& partit
          .partition_max_bytes = wanted.bytes_max});
 }
 
-void FetchSession::forget(wire::FetchRequest& request, const TopicPartition& partition,
-                          const Uuid& topic_id) {
+void FetchSessionHandler::forget(wire::FetchRequest& request, const TopicPartition& partition,
+                                 const Uuid& topic_id) {
     auto& topic = wire::topic_in(request.forgotten_topics_data, topic_id,
                                  &wire::FetchRequest::ForgottenTopicsData::topic_id);
     topic.topic = partition.topic;

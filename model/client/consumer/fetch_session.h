@@ -12,7 +12,7 @@ namespace assize::model::client {
 /// The client side of an incremental fetch session with one broker: after a full request, only
 /// changed partitions are listed.
 /// Source: KIP-227; Kafka, FetchSessionHandler.
-class FetchSession {
+class FetchSessionHandler {
 public:
     /// The fetch of one partition.
     struct Wanted {

@@ -32,14 +32,14 @@ void NodeFetcher::run(sim::Fiber& fiber) {
 
 bool NodeFetcher::update_session(sim::MonotonicInstant now) {
     const auto has_records_to_poll = [&](const TopicPartition& partition) {
-        const PartitionState* state = assignment_.find(partition);
+        const TopicPartitionState* state = assignment_.find(partition);
         return state && state->has_fetched() && !state->paused() &&
                state->state() == FetchState::kFetching && state->read_from(now) == broker_;
     };
     if (std::ranges::any_of(changed_, has_records_to_poll)) return false;
     note_new_topic_ids();
     for (auto partition = changed_.begin(); partition != changed_.end();) {
-        const PartitionState* state = assignment_.find(*partition);
+        const TopicPartitionState* state = assignment_.find(*partition);
         session_.want(*partition, state ? wanted(*state, now) : std::nullopt);
         const bool stays = state && !state->notes_changes(now);
         partition = stays ? std::next(partition) : changed_.erase(partition);
@@ -60,19 +60,19 @@ void NodeFetcher::note_new_topic_ids() {
     }
 }
 
-std::optional<FetchSession::Wanted> NodeFetcher::wanted(const PartitionState& state,
-                                                        sim::MonotonicInstant now) {
+std::optional<FetchSessionHandler::Wanted> NodeFetcher::wanted(const TopicPartitionState& state,
+                                                               sim::MonotonicInstant now) {
     if (!state.fetchable() || now < state.retry_at() || state.read_from(now) != broker_) {
         return std::nullopt;
     }
     const auto [topic, is_new] = topic_ids_.try_emplace(state.partition().topic);
     if (is_new) topic->second = metadata_.topic_id(topic->first);
     if (!topic->second) return std::nullopt;
-    return FetchSession::Wanted{.topic_id = *topic->second,
-                                .fetch_offset = *state.position(),
-                                .leader_epoch = state.leader().epoch,
-                                .bytes_max = config_.max_partition_fetch_bytes,
-                                .version = state.version()};
+    return FetchSessionHandler::Wanted{.topic_id = *topic->second,
+                                       .fetch_offset = *state.position(),
+                                       .leader_epoch = state.leader().epoch,
+                                       .bytes_max = config_.max_partition_fetch_bytes,
+                                       .version = state.version()};
 }
 
 sim::Deadline NodeFetcher::next_retry(sim::Fiber& fiber) const {
@@ -102,14 +102,14 @@ void NodeFetcher::on_response(sim::Fiber& fiber, const wire::FetchResponse& resp
         const auto named = std::ranges::find_if(
             topic_ids_, [&](const auto& known) { return known.second == topic.topic_id; });
         if (named == topic_ids_.end()) continue;
-        for (const PartitionAnswer& answer : topic.partitions) {
-            const auto asked = session_.wanted().find({named->first, answer.partition_index});
+        for (const PartitionResponse& reply : topic.partitions) {
+            const auto asked = session_.wanted().find({named->first, reply.partition_index});
             if (asked == session_.wanted().end()) continue;
-            metadata_.learn_leader(fiber, asked->first, answer, response);
-            PartitionState* state = assignment_.find(asked->first);
+            metadata_.learn_leader(fiber, asked->first, reply, response);
+            TopicPartitionState* state = assignment_.find(asked->first);
             if (!state || state->version() != asked->second.version || !state->fetchable())
                 continue;
-            on_partition(fiber, *state, answer);
+            on_partition(fiber, *state, reply);
         }
     }
 }
@@ -118,44 +118,45 @@ void NodeFetcher::on_no_response() {
     session_.begin_anew();
     metadata_.request_update();
     for (const auto& [partition, asked] : session_.wanted()) {
-        PartitionState* state = assignment_.find(partition);
+        TopicPartitionState* state = assignment_.find(partition);
         if (!state) continue;
         state->forget_preferred_replica();
     }
 }
 
-void NodeFetcher::on_partition(sim::Fiber& fiber, PartitionState& state,
-                               const PartitionAnswer& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) {
-        on_error(fiber, state, answer);
-    } else if (answer.preferred_read_replica >= 0) {
-        state.prefer_replica(BrokerId(answer.preferred_read_replica),
+void NodeFetcher::on_partition(sim::Fiber& fiber, TopicPartitionState& state,
+                               const PartitionResponse& response) {
+    if (response.error_code != wire::ErrorCode::kNone) {
+        on_error(fiber, state, response);
+    } else if (response.preferred_read_replica >= 0) {
+        state.prefer_replica(BrokerId(response.preferred_read_replica),
                              fiber.now() + config_.metadata_max_age);
         assignment_.work.notify_all();
-    } else if (answer.records && !answer.records->empty()) {
-        state.add_fetched(CompletedFetch(*answer.records, *state.position(), state.position_epoch(),
-                                         config_.check_crcs, aborted_in(answer)));
+    } else if (response.records && !response.records->empty()) {
+        state.add_fetched(CompletedFetch(*response.records, *state.position(),
+                                         state.position_epoch(), config_.check_crcs,
+                                         aborted_in(response)));
     }
 }
 
-void NodeFetcher::on_error(sim::Fiber& fiber, PartitionState& state,
-                           const PartitionAnswer& answer) {
-    if (answer.error_code == wire::ErrorCode::kOffsetOutOfRange) {
+void NodeFetcher::on_error(sim::Fiber& fiber, TopicPartitionState& state,
+                           const PartitionResponse& response) {
+    if (response.error_code == wire::ErrorCode::kOffsetOutOfRange) {
         on_out_of_range(fiber, state);
         return;
     }
-    if (is_leader_change_error(answer.error_code) ||
-        answer.error_code == wire::ErrorCode::kOffsetNotAvailable) {
+    if (is_leader_change_error(response.error_code) ||
+        response.error_code == wire::ErrorCode::kOffsetNotAvailable) {
         state.forget_preferred_replica();
         metadata_.request_update();
-    } else if (!wire::is_retriable(answer.error_code) ||
-               answer.error_code == wire::ErrorCode::kCorruptMessage) {
+    } else if (!wire::is_retriable(response.error_code) ||
+               response.error_code == wire::ErrorCode::kCorruptMessage) {
         state.back_off(fiber.now() + config_.retry_backoff);
-        assignment_.report({.code = answer.error_code, .partition = state.partition()});
+        assignment_.report({.code = response.error_code, .partition = state.partition()});
     }
 }
 
-void NodeFetcher::on_out_of_range(sim::Fiber& fiber, PartitionState& state) {
+void NodeFetcher::on_out_of_range(sim::Fiber& fiber, TopicPartitionState& state) {
     const bool from_follower = state.read_from(fiber.now()) != state.leader().broker;
     if (from_follower) {
         state.forget_preferred_replica();

@@ -38,27 +38,28 @@ public:
     void run(sim::Fiber& fiber);
 
 private:
-    using PartitionAnswer = wire::FetchResponse::Response::Partition;
+    using PartitionResponse = wire::FetchResponse::Response::Partition;
 
     /// Applies the changes of partitions to the session. Returns true if a fetch can be sent.
     bool update_session(sim::MonotonicInstant now);
     void note_new_topic_ids();
-    std::optional<FetchSession::Wanted> wanted(const PartitionState& state,
-                                               sim::MonotonicInstant now);
+    std::optional<FetchSessionHandler::Wanted> wanted(const TopicPartitionState& state,
+                                                      sim::MonotonicInstant now);
     sim::Deadline next_retry(sim::Fiber& fiber) const;
     wire::FetchRequest request();
     void on_response(sim::Fiber& fiber, const wire::FetchResponse& response);
     void on_no_response();
-    void on_partition(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
-    void on_error(sim::Fiber& fiber, PartitionState& state, const PartitionAnswer& answer);
-    void on_out_of_range(sim::Fiber& fiber, PartitionState& state);
+    void on_partition(sim::Fiber& fiber, TopicPartitionState& state,
+                      const PartitionResponse& response);
+    void on_error(sim::Fiber& fiber, TopicPartitionState& state, const PartitionResponse& response);
+    void on_out_of_range(sim::Fiber& fiber, TopicPartitionState& state);
 
     const BrokerId broker_;
     const config::ConsumerConfig& config_;
     std::shared_ptr<rpc::Client> connection_;
     Assignment& assignment_;
     Metadata& metadata_;
-    FetchSession session_;
+    FetchSessionHandler session_;
     std::set<TopicPartition>& changed_;
     /// The ids that the session has for topics, as of `metadata_version_`.
     std::map<std::string, std::optional<Uuid>> topic_ids_;

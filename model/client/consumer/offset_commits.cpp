@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "model/client/consumer/group/group_facts.h"
+#include "model/client/consumer/group/group_events.h"
 #include "model/client/versions.h"
 #include "model/planted_bug_list.h"
 #include "model/wire/topic_entry.h"
@@ -158,11 +158,12 @@ OffsetCommits::Result OffsetCommits::attempt(sim::Fiber& fiber, Commit& commit,
     // Version 0 has no generation, so no broker can refuse the commit of a former member.
     const std::int16_t version =
         coordinator_.is_for_zookeeper() ? versions::kOffsetsInZooKeeper : versions::kOffsetCommit;
-    const auto answer =
+    const auto response =
         coordinator_.call(fiber, request(commit.offsets, member), version, deadline);
-    if (answer) return on_answer(commit, *answer, member);
-    const bool was_sent = Coordinator::was_sent(answer.error());
-    return fail(commit, was_sent ? CommitOutcome::kUnknown : CommitOutcome::kFail, answer.error());
+    if (response) return on_response(commit, *response, member);
+    const bool was_sent = Coordinator::was_sent(response.error());
+    return fail(commit, was_sent ? CommitOutcome::kUnknown : CommitOutcome::kFail,
+                response.error());
 }
 
 wire::OffsetCommitRequest OffsetCommits::request(const Offsets& offsets,
@@ -185,20 +186,20 @@ wire::OffsetCommitRequest OffsetCommits::request(const Offsets& offsets,
 }
 
 // The application gets the first error, as in Kafka's client.
-OffsetCommits::Result OffsetCommits::on_answer(Commit& commit,
-                                               const wire::OffsetCommitResponse& answer,
-                                               const MemberIdentity& sent) {
+OffsetCommits::Result OffsetCommits::on_response(Commit& commit,
+                                                 const wire::OffsetCommitResponse& response,
+                                                 const MemberIdentity& sent) {
     auto first_error = wire::ErrorCode::kNone;
-    for (const auto& topic : answer.topics) {
-        for (const auto& told : topic.partitions) {
-            auto* ended = sim::lookup(commit.ended, {topic.name, told.partition_index});
+    for (const auto& topic : response.topics) {
+        for (const auto& reported : topic.partitions) {
+            auto* ended = sim::lookup(commit.ended, {topic.name, reported.partition_index});
             if (!ended) continue;
             // A broker whose session ends during its write does not learn the result.
             const bool is_open = coordinator_.is_for_zookeeper() &&
-                                 told.error_code == wire::ErrorCode::kUnknownServerError;
-            note(*ended, is_open ? CommitOutcome::kUnknown : commit_outcome_of(told.error_code),
-                 told.error_code);
-            if (first_error == wire::ErrorCode::kNone) first_error = told.error_code;
+                                 reported.error_code == wire::ErrorCode::kUnknownServerError;
+            note(*ended, is_open ? CommitOutcome::kUnknown : commit_outcome_of(reported.error_code),
+                 reported.error_code);
+            if (first_error == wire::ErrorCode::kNone) first_error = reported.error_code;
         }
     }
     if (first_error == wire::ErrorCode::kNone) return {};

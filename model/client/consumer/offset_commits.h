@@ -13,7 +13,7 @@
 #include "model/client/coordinator.h"
 #include "model/client/offsets.h"
 #include "model/config/client_config.h"
-#include "model/facts/group_client.h"
+#include "model/events/group_client.h"
 #include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
@@ -96,8 +96,8 @@ private:
     Result attempt_until(sim::Fiber& fiber, Commit& commit, sim::Deadline deadline);
     Result attempt(sim::Fiber& fiber, Commit& commit, sim::Deadline deadline);
     wire::OffsetCommitRequest request(const Offsets& offsets, const MemberIdentity& member) const;
-    Result on_answer(Commit& commit, const wire::OffsetCommitResponse& answer,
-                     const MemberIdentity& sent);
+    Result on_response(Commit& commit, const wire::OffsetCommitResponse& response,
+                       const MemberIdentity& sent);
     static void note(Ended& ended, CommitOutcome outcome, wire::ErrorCode error);
     static Result fail(Commit& commit, CommitOutcome outcome, wire::ErrorCode error);
     bool await_async(sim::Fiber& fiber, sim::Deadline deadline);

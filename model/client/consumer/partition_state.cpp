@@ -15,8 +15,8 @@ std::optional<config::AutoOffsetReset> reset_policy(const config::ConsumerConfig
     return config.auto_offset_reset;
 }
 
-void PartitionState::set_position(const sim::Incarnation& incarnation, Offset position,
-                                  std::optional<LeaderEpoch> epoch, PositionReason reason) {
+void TopicPartitionState::set_position(const sim::Incarnation& incarnation, Offset position,
+                                       std::optional<LeaderEpoch> epoch, PositionReason reason) {
     incarnation.emit(ConsumerPositionSet{.partition = name_,
                                          .position_before = position_,
                                          .position_after = position,
@@ -31,8 +31,9 @@ void PartitionState::set_position(const sim::Incarnation& incarnation, Offset po
     preferred_.reset();
 }
 
-void PartitionState::resume_at(const sim::Incarnation& incarnation, const OffsetAndMetadata& stored,
-                               PositionReason reason, Metadata& metadata) {
+void TopicPartitionState::resume_at(const sim::Incarnation& incarnation,
+                                    const OffsetAndMetadata& stored, PositionReason reason,
+                                    Metadata& metadata) {
     set_position(incarnation, stored.offset, stored.leader_epoch, reason);
     if (reason == PositionReason::kCommitted) committed_metadata_ = stored.metadata;
     if (!stored.leader_epoch) return;
@@ -41,7 +42,7 @@ void PartitionState::resume_at(const sim::Incarnation& incarnation, const Offset
     if (leader_.epoch) begin_doubt(FetchState::kAwaitValidation);
 }
 
-void PartitionState::request_reset(const config::AutoOffsetReset& to) {
+void TopicPartitionState::request_reset(const config::AutoOffsetReset& to) {
     reset_to_ = to;
     begin_doubt(FetchState::kAwaitReset);
     version_ += 1;
@@ -49,7 +50,7 @@ void PartitionState::request_reset(const config::AutoOffsetReset& to) {
     preferred_.reset();
 }
 
-void PartitionState::on_leader(const PartitionLeader& leader) {
+void TopicPartitionState::on_leader(const PartitionLeader& leader) {
     if (leader == leader_) return;
     note_change();
     leader_ = leader;
@@ -64,65 +65,65 @@ void PartitionState::on_leader(const PartitionLeader& leader) {
     }
 }
 
-void PartitionState::begin_doubt(FetchState state) {
+void TopicPartitionState::begin_doubt(FetchState state) {
     state_ = state;
     changes_.may_be_in_doubt = true;
     note_change();
 }
 
-void PartitionState::note_change() {
+void TopicPartitionState::note_change() {
     if (leader_.broker) changes_.by_broker[*leader_.broker].insert(partition_);
 }
 
-void PartitionState::set_paused(bool paused) {
+void TopicPartitionState::set_paused(bool paused) {
     paused_ = paused;
     note_change();
 }
 
-void PartitionState::give_up() {
+void TopicPartitionState::give_up() {
     given_up_ = true;
     note_change();
 }
 
-void PartitionState::back_off(sim::MonotonicInstant until) {
+void TopicPartitionState::back_off(sim::MonotonicInstant until) {
     retry_at_ = until;
     changes_.last_retry_at = std::max(changes_.last_retry_at, until);
     note_change();
 }
 
-void PartitionState::add_fetched(CompletedFetch fetched) {
+void TopicPartitionState::add_fetched(CompletedFetch fetched) {
     fetched_ = std::move(fetched);
     note_change();
 }
 
-void PartitionState::on_validated() {
+void TopicPartitionState::on_validated() {
     INVARIANT(state_ == FetchState::kAwaitValidation, "a position is validated when in doubt");
     state_ = FetchState::kFetching;
     note_change();
     version_ += 1;
 }
 
-std::optional<BrokerId> PartitionState::read_from(sim::MonotonicInstant now) const {
+std::optional<BrokerId> TopicPartitionState::read_from(sim::MonotonicInstant now) const {
     if (preferred_ && now < preferred_->until) return preferred_->replica;
     return leader_.broker;
 }
 
-void PartitionState::prefer_replica(BrokerId replica, sim::MonotonicInstant until) {
+void TopicPartitionState::prefer_replica(BrokerId replica, sim::MonotonicInstant until) {
     preferred_ = Preferred{replica, until};
     changes_.by_broker[replica].insert(partition_);
     note_change();
 }
 
-bool PartitionState::fetchable() const {
+bool TopicPartitionState::fetchable() const {
     return state_ == FetchState::kFetching && !paused() && !fetched_;
 }
 
-std::optional<OffsetAndMetadata> PartitionState::consumed() const {
+std::optional<OffsetAndMetadata> TopicPartitionState::consumed() const {
     if (state_ != FetchState::kFetching) return std::nullopt;
     return OffsetAndMetadata{.offset = *position_, .leader_epoch = position_epoch_};
 }
 
-sim::Result<std::vector<wire::Record>, wire::ErrorCode> PartitionState::take(
+sim::Result<std::vector<wire::Record>, wire::ErrorCode> TopicPartitionState::take(
     const sim::Incarnation& incarnation, std::size_t at_most) {
     const Offset before = *position_;
     auto records = fetched_->take(at_most);
@@ -155,17 +156,17 @@ bool Assignment::is_in_doubt() {
     return changes.may_be_in_doubt;
 }
 
-PartitionState* Assignment::find(const TopicPartition& partition) const {
+TopicPartitionState* Assignment::find(const TopicPartition& partition) const {
     const auto found = partitions.find(partition);
     return found == partitions.end() ? nullptr : found->second.get();
 }
 
-PartitionState& Assignment::add(const TopicPartition& partition, Metadata& metadata) {
+TopicPartitionState& Assignment::add(const TopicPartition& partition, Metadata& metadata) {
     constexpr std::uint64_t kVersionsOfOneAssignment = std::uint64_t{1} << 32;
     auto& state = partitions[partition];
     additions += 1;
-    state =
-        std::make_unique<PartitionState>(partition, additions * kVersionsOfOneAssignment, changes);
+    state = std::make_unique<TopicPartitionState>(partition, additions * kVersionsOfOneAssignment,
+                                                  changes);
     metadata.add_topic(partition.topic);
     const PartitionLeader* leader = metadata.leader(partition);
     if (leader) state->on_leader(*leader);

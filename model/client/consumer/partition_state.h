@@ -15,7 +15,7 @@
 #include "model/client/metadata.h"
 #include "model/client/offsets.h"
 #include "model/config/client_config.h"
-#include "model/facts/client.h"
+#include "model/events/client.h"
 #include "model/types.h"
 #include "sim/process.h"
 #include "sim/sync/condition.h"
@@ -46,15 +46,16 @@ struct PartitionChanges {
 /// Invariant: there is a position in kFetching and kAwaitValidation. Fetched records belong to the
 /// position and are dropped when it is set again.
 /// Source: Kafka, SubscriptionState.TopicPartitionState.
-class PartitionState {
+class TopicPartitionState {
 public:
     /// `first_version`: greater than all versions of an earlier assignment of the partition.
-    PartitionState(TopicPartition partition, std::uint64_t first_version, PartitionChanges& changes)
+    TopicPartitionState(TopicPartition partition, std::uint64_t first_version,
+                        PartitionChanges& changes)
         : partition_(std::move(partition)),
           name_(to_string(partition_)),
           version_(first_version),
           changes_(changes) {}
-    ~PartitionState() { note_change(); }
+    ~TopicPartitionState() { note_change(); }
 
     const TopicPartition& partition() const { return partition_; }
     const std::string& name() const { return name_; }
@@ -149,7 +150,7 @@ private:
 /// Assigned partitions and undelivered errors, shared by the consumer's fibers.
 struct Assignment {
     PartitionChanges changes = {};
-    std::map<TopicPartition, std::unique_ptr<PartitionState>> partitions = {};
+    std::map<TopicPartition, std::unique_ptr<TopicPartitionState>> partitions = {};
     std::deque<ConsumerError> errors = {};
     sim::Condition arrived = {};  // New records, errors, or positions.
     sim::Condition work = {};     // New work for the fetching fibers.
@@ -158,9 +159,9 @@ struct Assignment {
     /// Returns true if the position of any partition awaits a reset or a validation.
     bool is_in_doubt();
     /// Returns null if the partition is not currently assigned.
-    PartitionState* find(const TopicPartition& partition) const;
+    TopicPartitionState* find(const TopicPartition& partition) const;
     /// Adds a partition, with its leader if that is known.
-    PartitionState& add(const TopicPartition& partition, Metadata& metadata);
+    TopicPartitionState& add(const TopicPartition& partition, Metadata& metadata);
     void report(ConsumerError error);
 };
 

@@ -39,7 +39,7 @@ void PositionKeeper::run(sim::Fiber& fiber) {
     }
 }
 
-bool PositionKeeper::is_mine(const PartitionState& state, FetchState wanted) const {
+bool PositionKeeper::is_mine(const TopicPartitionState& state, FetchState wanted) const {
     return state.state() == wanted && state.leader().broker == broker_;
 }
 
@@ -63,22 +63,22 @@ sim::Deadline PositionKeeper::next_retry(sim::Fiber& fiber) const {
     return earliest;
 }
 
-PartitionState* PositionKeeper::state_if_pending(const Queries& questions,
-                                                 const TopicPartition& partition) const {
+TopicPartitionState* PositionKeeper::state_if_pending(const Queries& questions,
+                                                      const TopicPartition& partition) const {
     const auto question = std::ranges::find(questions, partition, &Query::partition);
-    PartitionState* state = assignment_.find(partition);
+    TopicPartitionState* state = assignment_.find(partition);
     const bool asks = question != questions.end() && state && state->version() == question->version;
     return asks ? state : nullptr;
 }
 
 void PositionKeeper::reset(sim::Fiber& fiber, const Queries& questions) {
     const auto request = list_offsets(questions, fiber.wall_time());
-    const auto answer = connection_->call(fiber, request, versions::kListOffsets);
-    if (!answer) {
-        on_no_answer(fiber, questions);
+    const auto response = connection_->call(fiber, request, versions::kListOffsets);
+    if (!response) {
+        on_no_response(fiber, questions);
         return;
     }
-    for (const auto& topic : answer->topics) {
+    for (const auto& topic : response->topics) {
         for (const auto& partition : topic.partitions) {
             auto* state = state_if_pending(questions, {topic.name, partition.partition_index});
             if (state) on_offset(fiber, *state, partition);
@@ -92,7 +92,7 @@ wire::ListOffsetsRequest PositionKeeper::list_offsets(const Queries& questions,
     wire::ListOffsetsRequest request{
         .replica_id = -1, .isolation_level = static_cast<std::int8_t>(config_.isolation_level)};
     for (const auto& [partition, version] : questions) {
-        const PartitionState& state = *assignment_.find(partition);
+        const TopicPartitionState& state = *assignment_.find(partition);
         wire::topic_in(request.topics, partition.topic, &Topic::name)
             .partitions.push_back({.partition_index = partition.partition,
                                    .current_leader_epoch = on_the_wire(state.leader().epoch),
@@ -101,32 +101,32 @@ wire::ListOffsetsRequest PositionKeeper::list_offsets(const Queries& questions,
     return request;
 }
 
-void PositionKeeper::on_offset(sim::Fiber& fiber, PartitionState& state,
-                               const wire::ListOffsetsResponse::Topic::Partition& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) {
-        on_error(fiber, state, answer.error_code);
+void PositionKeeper::on_offset(sim::Fiber& fiber, TopicPartitionState& state,
+                               const wire::ListOffsetsResponse::Topic::Partition& response) {
+    if (response.error_code != wire::ErrorCode::kNone) {
+        on_error(fiber, state, response.error_code);
         return;
     }
-    if (answer.offset < 0) {  // No record is young enough for by_duration. Kafka retries.
+    if (response.offset < 0) {  // No record is young enough for by_duration. Kafka retries.
         state.back_off(fiber.now() + config_.request_timeout);
         return;
     }
     // The position has no leader epoch until a record is read. So it is not validated, and it is
     // committed without an epoch. Source: Kafka, OffsetFetcherUtils.resetPositionIfNeeded.
-    state.set_position(fiber.incarnation(), Offset(answer.offset), std::nullopt,
+    state.set_position(fiber.incarnation(), Offset(response.offset), std::nullopt,
                        PositionReason::kReset);
     assignment_.arrived.notify_all();
     assignment_.work.notify_all();
 }
 
 void PositionKeeper::validate(sim::Fiber& fiber, const Queries& questions) {
-    const auto answer =
+    const auto response =
         connection_->call(fiber, ends_of_epochs(questions), versions::kOffsetForLeaderEpoch);
-    if (!answer) {
-        on_no_answer(fiber, questions);
+    if (!response) {
+        on_no_response(fiber, questions);
         return;
     }
-    for (const auto& topic : answer->topics) {
+    for (const auto& topic : response->topics) {
         for (const auto& partition : topic.partitions) {
             auto* state = state_if_pending(questions, {topic.topic, partition.partition});
             if (state) on_end_of_epoch(fiber, *state, partition);
@@ -138,7 +138,7 @@ wire::OffsetForLeaderEpochRequest PositionKeeper::ends_of_epochs(const Queries& 
     using Topic = wire::OffsetForLeaderEpochRequest::Topic;
     wire::OffsetForLeaderEpochRequest request{.replica_id = -1};
     for (const auto& [partition, version] : questions) {
-        const PartitionState& state = *assignment_.find(partition);
+        const TopicPartitionState& state = *assignment_.find(partition);
         wire::topic_in(request.topics, partition.topic, &Topic::topic)
             .partitions.push_back({.partition = partition.partition,
                                    .current_leader_epoch = on_the_wire(state.leader().epoch),
@@ -148,22 +148,22 @@ wire::OffsetForLeaderEpochRequest PositionKeeper::ends_of_epochs(const Queries& 
 }
 
 void PositionKeeper::on_end_of_epoch(
-    sim::Fiber& fiber, PartitionState& state,
-    const wire::OffsetForLeaderEpochResponse::Topic::Partition& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) {
-        on_error(fiber, state, answer.error_code);
-    } else if (answer.end_offset < 0 || answer.leader_epoch < 0) {
+    sim::Fiber& fiber, TopicPartitionState& state,
+    const wire::OffsetForLeaderEpochResponse::Topic::Partition& response) {
+    if (response.error_code != wire::ErrorCode::kNone) {
+        on_error(fiber, state, response.error_code);
+    } else if (response.end_offset < 0 || response.leader_epoch < 0) {
         on_truncation(fiber, state, std::nullopt);
-    } else if (Offset(answer.end_offset) < *state.position()) {
+    } else if (Offset(response.end_offset) < *state.position()) {
         on_truncation(fiber, state,
-                      Divergence{Offset(answer.end_offset), LeaderEpoch(answer.leader_epoch)});
+                      Divergence{Offset(response.end_offset), LeaderEpoch(response.leader_epoch)});
     } else {
         state.on_validated();
         assignment_.work.notify_all();
     }
 }
 
-void PositionKeeper::on_truncation(sim::Fiber& fiber, PartitionState& state,
+void PositionKeeper::on_truncation(sim::Fiber& fiber, TopicPartitionState& state,
                                    std::optional<Divergence> divergence) {
     const auto policy = reset_policy(config_);
     if (!policy) {
@@ -183,7 +183,8 @@ void PositionKeeper::on_truncation(sim::Fiber& fiber, PartitionState& state,
     assignment_.work.notify_all();
 }
 
-void PositionKeeper::on_error(sim::Fiber& fiber, PartitionState& state, wire::ErrorCode error) {
+void PositionKeeper::on_error(sim::Fiber& fiber, TopicPartitionState& state,
+                              wire::ErrorCode error) {
     state.back_off(fiber.now() + config_.retry_backoff);
     if (is_leader_change_error(error)) metadata_.request_update();
     const bool hopeless = !wire::is_retriable(error) && error != wire::ErrorCode::kNone &&
@@ -191,7 +192,7 @@ void PositionKeeper::on_error(sim::Fiber& fiber, PartitionState& state, wire::Er
     if (hopeless) assignment_.report({.code = error, .partition = state.partition()});
 }
 
-void PositionKeeper::on_no_answer(sim::Fiber& fiber, const Queries& questions) {
+void PositionKeeper::on_no_response(sim::Fiber& fiber, const Queries& questions) {
     metadata_.request_update();
     for (const auto& [partition, version] : questions) {
         if (auto* state = assignment_.find(partition)) {

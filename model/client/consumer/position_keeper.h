@@ -46,24 +46,24 @@ private:
 
     Queries in_doubt(sim::Fiber& fiber, FetchState state) const;
     sim::Deadline next_retry(sim::Fiber& fiber) const;
-    bool is_mine(const PartitionState& state, FetchState wanted) const;
-    PartitionState* state_if_pending(const Queries& questions,
-                                     const TopicPartition& partition) const;
+    bool is_mine(const TopicPartitionState& state, FetchState wanted) const;
+    TopicPartitionState* state_if_pending(const Queries& questions,
+                                          const TopicPartition& partition) const;
 
     void reset(sim::Fiber& fiber, const Queries& questions);
     wire::ListOffsetsRequest list_offsets(const Queries& questions, sim::WallInstant now) const;
-    void on_offset(sim::Fiber& fiber, PartitionState& state,
-                   const wire::ListOffsetsResponse::Topic::Partition& answer);
+    void on_offset(sim::Fiber& fiber, TopicPartitionState& state,
+                   const wire::ListOffsetsResponse::Topic::Partition& response);
 
     void validate(sim::Fiber& fiber, const Queries& questions);
     wire::OffsetForLeaderEpochRequest ends_of_epochs(const Queries& questions) const;
-    void on_end_of_epoch(sim::Fiber& fiber, PartitionState& state,
-                         const wire::OffsetForLeaderEpochResponse::Topic::Partition& answer);
-    void on_truncation(sim::Fiber& fiber, PartitionState& state,
+    void on_end_of_epoch(sim::Fiber& fiber, TopicPartitionState& state,
+                         const wire::OffsetForLeaderEpochResponse::Topic::Partition& response);
+    void on_truncation(sim::Fiber& fiber, TopicPartitionState& state,
                        std::optional<Divergence> divergence);
 
-    void on_error(sim::Fiber& fiber, PartitionState& state, wire::ErrorCode error);
-    void on_no_answer(sim::Fiber& fiber, const Queries& questions);
+    void on_error(sim::Fiber& fiber, TopicPartitionState& state, wire::ErrorCode error);
+    void on_no_response(sim::Fiber& fiber, const Queries& questions);
 
     const BrokerId broker_;
     const config::ConsumerConfig& config_;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/client.h"
+#include "model/events/client.h"
 #include "sim/process.h"
 #include "sim/trace.h"
 
@@ -25,7 +25,7 @@ wire::Compression compression_of(config::CompressionType type) {
 }  // namespace
 
 RecordAccumulator::RecordAccumulator(const config::ProducerConfig& config,
-                                     TransactionState* transactions)
+                                     ProducerTransactionState* transactions)
     : config_(config),
       transactions_(transactions),
       memory_(static_cast<std::size_t>(config.buffer_memory)) {}

@@ -38,7 +38,7 @@ struct PartitionQueue {
 class RecordAccumulator {
 public:
     /// `transactions`: null if the producer is not idempotent.
-    RecordAccumulator(const config::ProducerConfig& config, TransactionState* transactions);
+    RecordAccumulator(const config::ProducerConfig& config, ProducerTransactionState* transactions);
 
     /// Result of adding a record.
     struct Appended {
@@ -96,7 +96,7 @@ private:
                                               sim::MonotonicInstant created_at);
 
     const config::ProducerConfig& config_;
-    TransactionState* const transactions_;
+    ProducerTransactionState* const transactions_;
     BufferPool memory_;
     std::map<TopicPartition, PartitionQueue> queues_;
     PartitionQueue* last_used_ = nullptr;  // Records without a key come in runs for one partition.

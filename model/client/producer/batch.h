@@ -222,7 +222,7 @@ private:
     std::optional<Uuid> topic_id_;
 };
 
-/// Returns the subjects of facts about a batch: its records that the application has numbered.
+/// Returns the subjects of events about a batch: its records that the application has numbered.
 std::vector<sim::Subject> subjects_of(const ProducerBatch& batch, sim::Fiber& fiber);
 
 }  // namespace assize::model::client

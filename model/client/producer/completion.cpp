@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/client.h"
+#include "model/events/client.h"
 #include "sim/process.h"
 #include "sim/trace.h"
 
@@ -36,28 +36,29 @@ std::int32_t records_in(const ProducerBatch& batch) {
     return static_cast<std::int32_t>(batch.record_count());
 }
 
-/// Emits a fact about an attempt, or about the batch.
-template <sim::Fact F>
-void state(sim::Fiber& fiber, const ProducerBatch& batch, const F& fact) {
+/// Emits an event about an attempt, or about the batch.
+template <sim::Payload F>
+void state(sim::Fiber& fiber, const ProducerBatch& batch, const F& event) {
     const auto subjects = subjects_of(batch, fiber);
-    fiber.incarnation().emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
+    fiber.incarnation().emit(event,
+                             sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
 }
 
 }  // namespace
 
-void Completion::on_answer(sim::Fiber& fiber, Batches batches,
-                           const sim::Result<wire::ProduceResponse, rpc::RpcError>& answer) {
+void Completion::on_response(sim::Fiber& fiber, Batches batches,
+                             const sim::Result<wire::ProduceResponse, rpc::RpcError>& response) {
     for (auto& batch : batches) {
         release(*batch);
         if (batch->settled()) continue;  // It has expired.
-        if (!answer) {
+        if (!response) {
             metadata_.request_update();
-            on_failed_attempt(fiber, std::move(batch), error_of(answer.error()));
+            on_failed_attempt(fiber, std::move(batch), error_of(response.error()));
             continue;
         }
-        const auto* told = find(*answer, *batch);
-        if (told) metadata_.learn_leader(fiber, batch->partition(), *told, *answer);
-        on_partition_response(fiber, std::move(batch), told);
+        const auto* reported = find(*response, *batch);
+        if (reported) metadata_.learn_leader(fiber, batch->partition(), *reported, *response);
+        on_partition_response(fiber, std::move(batch), reported);
     }
 }
 
@@ -102,12 +103,12 @@ void Completion::fail_batches(sim::Fiber& fiber, Which which, wire::ErrorCode er
 }
 
 void Completion::on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
-                                       const PartitionResponse* answer) {
-    const auto error = answer ? answer->error_code : wire::ErrorCode::kUnknownServerError;
+                                       const PartitionResponse* response) {
+    const auto error = response ? response->error_code : wire::ErrorCode::kUnknownServerError;
     if (error != wire::ErrorCode::kNone) return on_failed_attempt(fiber, std::move(batch), error);
     BatchPlace place;
-    if (answer->base_offset >= 0) place.base_offset = Offset(answer->base_offset);
-    if (answer->log_append_time_ms >= 0) place.log_append_time_ms = answer->log_append_time_ms;
+    if (response->base_offset >= 0) place.base_offset = Offset(response->base_offset);
+    if (response->log_append_time_ms >= 0) place.log_append_time_ms = response->log_append_time_ms;
     acknowledge(fiber, *batch, place);
 }
 
@@ -134,8 +135,8 @@ void Completion::on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBa
         acknowledge(fiber, *batch, BatchPlace{});  // Written, but the offset is not known any more.
     } else {
         // The leader may have written a batch without remaining attempts.
-        const bool refused = batch->attempts() <= static_cast<std::uint32_t>(config_.retries);
-        const Failure failure = refused ? Failure::kRefused : Failure::kUnknown;
+        const bool rejected = batch->attempts() <= static_cast<std::uint32_t>(config_.retries);
+        const Failure failure = rejected ? Failure::kRefused : Failure::kUnknown;
         if (transactions_) transactions_->on_batch_failed(*batch, error, failure);
         fail(fiber, *batch, batch->verdict(error));
     }

@@ -24,7 +24,7 @@ namespace assize::model::client {
 class Completion {
 public:
     Completion(const config::ProducerConfig& config, RecordAccumulator& accumulator,
-               TransactionState* transactions, Metadata& metadata, sim::Random random)
+               ProducerTransactionState* transactions, Metadata& metadata, sim::Random random)
         : config_(config),
           accumulator_(accumulator),
           transactions_(transactions),
@@ -35,8 +35,8 @@ public:
     using Batches = std::vector<std::unique_ptr<ProducerBatch>>;
 
     /// Called when the broker has responded, or the connection has ended before that.
-    void on_answer(sim::Fiber& fiber, Batches batches,
-                   const sim::Result<wire::ProduceResponse, rpc::RpcError>& answer);
+    void on_response(sim::Fiber& fiber, Batches batches,
+                     const sim::Result<wire::ProduceResponse, rpc::RpcError>& response);
     /// Called when a broker cannot be reached. Refreshes the metadata: the leader may have changed.
     void on_no_connection() { metadata_.request_update(); }
     /// Called when the request could not be sent completely.
@@ -58,7 +58,7 @@ private:
     using PartitionResponse = wire::ProduceResponse::Response::PartitionResponse;
 
     void on_partition_response(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
-                               const PartitionResponse* answer);
+                               const PartitionResponse* response);
     void acknowledge(sim::Fiber& fiber, ProducerBatch& batch, const BatchPlace& place);
     void on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                            wire::ErrorCode error);
@@ -73,7 +73,7 @@ private:
 
     const config::ProducerConfig& config_;
     RecordAccumulator& accumulator_;
-    TransactionState* const transactions_;  // Null if the producer is not idempotent.
+    ProducerTransactionState* const transactions_;  // Null if the producer is not idempotent.
     Metadata& metadata_;
     Backoff backoff_;
     sim::Random random_;

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "model/client/versions.h"
-#include "model/facts/client.h"
+#include "model/events/client.h"
 #include "sim/process.h"
 #include "sim/trace.h"
 
@@ -30,13 +30,13 @@ void NodeSender::send_all(sim::Fiber& fiber) {
     }
 }
 
-void NodeSender::take_answers(sim::Fiber& fiber) {
+void NodeSender::take_responses(sim::Fiber& fiber) {
     for (;;) {
         arrived_.wait_until(fiber, sim::Deadline::never(), [&] { return !in_flight_.empty(); });
-        const auto answer = in_flight_.front().answer.get(fiber);
+        const auto response = in_flight_.front().response.get(fiber);
         Batches batches = std::move(in_flight_.front().batches);
         in_flight_.pop_front();
-        completion_.on_answer(fiber, std::move(batches), answer);
+        completion_.on_response(fiber, std::move(batches), response);
         room_.notify_all();
         work_.notify_all();
     }
@@ -76,12 +76,12 @@ void NodeSender::send(sim::Fiber& fiber, Batches batches) {
         if (!sent) return completion_.on_unsent(fiber, std::move(batches), sent.error());
         return completion_.on_sent_without_acks(fiber, std::move(batches));
     }
-    auto answer = connection_->send(fiber, request.body, request.version);
-    if (!answer) {
-        completion_.on_unsent(fiber, std::move(batches), answer.error());
+    auto response = connection_->send(fiber, request.body, request.version);
+    if (!response) {
+        completion_.on_unsent(fiber, std::move(batches), response.error());
         return;
     }
-    in_flight_.push_back(InFlight{std::move(batches), std::move(*answer)});
+    in_flight_.push_back(InFlight{std::move(batches), std::move(*response)});
     arrived_.notify_all();
 }
 
@@ -114,21 +114,21 @@ NodeSender::Request NodeSender::request_with(const Batches& batches) const {
 void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
     const sim::Incarnation incarnation = fiber.incarnation();
     for (const auto& batch : batches) {
-        ProducerBatchSent fact{.partition = batch->name(),
-                               .batch = batch->number(),
-                               .broker = broker_,
-                               .records = static_cast<std::int32_t>(batch->record_count()),
-                               .crc = batch->checksum(),
-                               .attempt = batch->attempts() + 1,
-                               .acks = static_cast<std::int8_t>(config_.acks),
-                               .rebootstraps = metadata_.rebootstraps()};
+        ProducerBatchSent event{.partition = batch->name(),
+                                .batch = batch->number(),
+                                .broker = broker_,
+                                .records = static_cast<std::int32_t>(batch->record_count()),
+                                .crc = batch->checksum(),
+                                .attempt = batch->attempts() + 1,
+                                .acks = static_cast<std::int8_t>(config_.acks),
+                                .rebootstraps = metadata_.rebootstraps()};
         if (const auto& stamp = batch->stamp()) {
-            fact.producer_id = stamp->id.value();
-            fact.producer_epoch = stamp->epoch.value();
-            fact.base_sequence = stamp->base_sequence->value();
+            event.producer_id = stamp->id.value();
+            event.producer_epoch = stamp->epoch.value();
+            event.base_sequence = stamp->base_sequence->value();
         }
         const auto subjects = subjects_of(*batch, fiber);
-        incarnation.emit(fact, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
+        incarnation.emit(event, sim::About{.changed = sim::Changed::kYes, .subjects = subjects});
     }
 }
 

@@ -25,7 +25,7 @@ public:
     NodeSender(BrokerId broker, const config::ProducerConfig& config,
                std::shared_ptr<rpc::Client> connection, const Metadata& metadata,
                RecordAccumulator& accumulator, Completion& completion,
-               const TransactionState* transactions)
+               const ProducerTransactionState* transactions)
         : broker_(broker),
           config_(config),
           connection_(std::move(connection)),
@@ -35,7 +35,7 @@ public:
           transactions_(transactions) {}
 
     void send_all(sim::Fiber& fiber);
-    void take_answers(sim::Fiber& fiber);
+    void take_responses(sim::Fiber& fiber);
 
     /// Sets the partitions that the broker leads.
     void lead(std::vector<PartitionQueue*> queues);
@@ -51,7 +51,7 @@ private:
     using Batches = std::vector<std::unique_ptr<ProducerBatch>>;
     struct InFlight {
         Batches batches;
-        rpc::PendingResponse<wire::ProduceRequest> answer;
+        rpc::PendingResponse<wire::ProduceRequest> response;
     };
 
     /// A request with its version.
@@ -72,7 +72,7 @@ private:
     const Metadata& metadata_;
     RecordAccumulator& accumulator_;
     Completion& completion_;
-    const TransactionState* const transactions_;  // Null if the producer is not idempotent.
+    const ProducerTransactionState* const transactions_;  // Null if the producer is not idempotent.
 
     std::vector<PartitionQueue*> queues_;
     std::deque<InFlight> in_flight_;  // In the order of their responses.

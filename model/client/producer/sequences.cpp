@@ -21,7 +21,7 @@ Sequence base_of(const ProducerBatch& batch) {
 
 }  // namespace
 
-void ProducerSequences::set_identity(const ProducerIdentity& identity) {
+void ProducerSequences::set_identity(const ProducerIdAndEpoch& identity) {
     identity_ = identity;
     renumber_partitions();
 }

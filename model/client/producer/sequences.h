@@ -14,11 +14,11 @@
 namespace assize::model::client {
 
 /// The producer id and epoch for the sequence numbers of batches.
-struct ProducerIdentity {
+struct ProducerIdAndEpoch {
     ProducerId id;
     ProducerEpoch epoch;
 
-    auto operator<=>(const ProducerIdentity&) const = default;
+    auto operator<=>(const ProducerIdAndEpoch&) const = default;
 };
 
 /// Whether a partition is part of the open transaction.
@@ -33,7 +33,7 @@ enum class InTransaction : std::uint8_t {
 /// Invariant: `in_flight` has the batches with a sequence number and no result yet, ordered by
 /// sequence number.
 struct PartitionSequences {
-    std::optional<ProducerIdentity> identity = std::nullopt;  // None: no batch was sent with one.
+    std::optional<ProducerIdAndEpoch> identity = std::nullopt;  // None: no batch was sent with one.
     Sequence next{0};
     std::optional<Sequence> last_acknowledged = std::nullopt;
     std::vector<ProducerBatch*> in_flight = {};
@@ -56,8 +56,8 @@ public:
         : transactional_(of == Of::kTransactionalProducer), bug_(bug) {}
 
     /// Returns none before the first one was obtained, and after the last epoch was used.
-    const std::optional<ProducerIdentity>& identity() const { return identity_; }
-    void set_identity(const ProducerIdentity& identity);
+    const std::optional<ProducerIdAndEpoch>& identity() const { return identity_; }
+    void set_identity(const ProducerIdAndEpoch& identity);
 
     /// The address of the entry does not change.
     PartitionSequences& of(const TopicPartition& partition) { return partitions_[partition]; }
@@ -107,7 +107,7 @@ private:
 
     const bool transactional_;
     const std::optional<PlantedBug> bug_;
-    std::optional<ProducerIdentity> identity_;
+    std::optional<ProducerIdAndEpoch> identity_;
     std::map<TopicPartition, PartitionSequences> partitions_;
     std::int32_t unresolved_ = 0;  // Number of partitions with an unresolved sequence number.
     bool epoch_requested_ = false;

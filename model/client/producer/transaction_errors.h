@@ -33,7 +33,7 @@ constexpr std::string_view to_string(TransactionError::Kind kind) {
     return "?";
 }
 
-using TransactionResult = sim::Result<void, TransactionError>;
+using TransactionCallResult = sim::Result<void, TransactionError>;
 
 /// The effect of an error on a producer with transactions.
 enum class ErrorEffect : std::uint8_t {

@@ -4,8 +4,8 @@
 #include <variant>
 
 #include "model/client/versions.h"
-#include "model/facts/client.h"
-#include "model/facts/transaction_client.h"
+#include "model/events/client.h"
+#include "model/events/transaction_client.h"
 #include "model/wire/messages/api_versions.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
@@ -23,7 +23,7 @@ bool is_coordinator_error(wire::ErrorCode error) {
 }  // namespace
 
 void TransactionSender::run(sim::Fiber& fiber) {
-    using Batches = TransactionState::Batches;
+    using Batches = ProducerTransactionState::Batches;
     for (;;) {
         const auto left = [&] {
             return accumulator_.oldest() ? Batches::kSomeLeft : Batches::kNoneLeft;
@@ -46,8 +46,8 @@ void TransactionSender::run(sim::Fiber& fiber) {
     }
 }
 
-TransactionResult TransactionSender::await(sim::Fiber& fiber, const TransactionCallPtr& call,
-                                           sim::Deadline deadline) {
+TransactionCallResult TransactionSender::await(sim::Fiber& fiber, const TransactionCallPtr& call,
+                                               sim::Deadline deadline) {
     completion_.on_transaction_work();
     const bool ended =
         call_ended_.wait_until(fiber, deadline, [&] { return call->result.has_value(); });
@@ -74,16 +74,16 @@ void TransactionSender::emit_change(sim::Fiber& fiber, const ProducerChange& cha
         return;
     }
     const auto& obtained = std::get<IdentityObtained>(change);
-    const ProducerIdObtained fact{.transactional_id = transactional_id,
-                                  .producer_id = obtained.identity.id.value(),
-                                  .producer_epoch = obtained.identity.epoch.value(),
-                                  .reason = obtained.reason};
+    const ProducerIdObtained event{.transactional_id = transactional_id,
+                                   .producer_id = obtained.identity.id.value(),
+                                   .producer_epoch = obtained.identity.epoch.value(),
+                                   .reason = obtained.reason};
     if (transactional_id.empty()) {
-        fiber.incarnation().emit(fact, about);
+        fiber.incarnation().emit(event, about);
         return;
     }
     const sim::Subject subject = transaction_subject(fiber, transactional_id, obtained.identity);
-    fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject}});
+    fiber.incarnation().emit(event, {.changed = sim::Changed::kYes, .subjects = {subject}});
 }
 
 void TransactionSender::emit_changes(sim::Fiber& fiber) {
@@ -118,21 +118,21 @@ void TransactionSender::exchange(sim::Fiber& fiber, const TransactionRequest& re
 }
 
 void TransactionSender::ask_any_broker(sim::Fiber& fiber, const TransactionRequest& request) {
-    const std::uint32_t refused = connections_.refused_logins();
+    const std::uint32_t rejected = connections_.rejected_logins();
     const auto broker = connections_.await_any(fiber, fiber.after(config_.request_timeout));
-    if (!broker && refused != connections_.refused_logins()) {
+    if (!broker && rejected != connections_.rejected_logins()) {
         return state_.on_no_coordinator(request, wire::ErrorCode::kSaslAuthenticationFailed);
     }
     if (!broker) {
-        state_.on_no_answer(request, TransactionState::NoAnswer::kNotSent);
+        state_.on_no_response(request, ProducerTransactionState::NoResponse::kNotSent);
         return;
     }
-    const auto answer =
+    const auto response =
         broker->call(fiber, *request.as<wire::InitProducerIdRequest>(), request.version);
-    if (answer) {
-        state_.on_answer(request, *answer);
+    if (response) {
+        state_.on_response(request, *response);
     } else {
-        state_.on_no_answer(request, TransactionState::NoAnswer::kSent);
+        state_.on_no_response(request, ProducerTransactionState::NoResponse::kSent);
     }
 }
 
@@ -140,35 +140,35 @@ template <class Body>
 void TransactionSender::ask(sim::Fiber& fiber, const TransactionRequest& request, const Body& body,
                             Coordinator& coordinator) {
     constexpr bool kToGroup = std::is_same_v<Body, wire::TxnOffsetCommitRequest>;
-    constexpr auto kRefusedLogin = wire::ErrorCode::kSaslAuthenticationFailed;
-    if (!kToGroup && learn_version(fiber, coordinator) == kRefusedLogin) {
-        return state_.on_no_coordinator(request, kRefusedLogin);
+    constexpr auto kRejectedLogin = wire::ErrorCode::kSaslAuthenticationFailed;
+    if (!kToGroup && learn_version(fiber, coordinator) == kRejectedLogin) {
+        return state_.on_no_coordinator(request, kRejectedLogin);
     }
-    const auto answer = coordinator.call(fiber, body, request.version);
-    if (!answer) {
-        if (answer.error() == kRefusedLogin)
-            return state_.on_no_coordinator(request, kRefusedLogin);
-        const bool sent = Coordinator::was_sent(answer.error());
-        state_.on_no_answer(request, sent ? TransactionState::NoAnswer::kSent
-                                          : TransactionState::NoAnswer::kNotSent);
+    const auto response = coordinator.call(fiber, body, request.version);
+    if (!response) {
+        if (response.error() == kRejectedLogin)
+            return state_.on_no_coordinator(request, kRejectedLogin);
+        const bool sent = Coordinator::was_sent(response.error());
+        state_.on_no_response(request, sent ? ProducerTransactionState::NoResponse::kSent
+                                            : ProducerTransactionState::NoResponse::kNotSent);
         return;
     }
-    coordinator.on_error(wire::first_error(*answer, is_coordinator_error));
-    state_.on_answer(request, *answer);
+    coordinator.on_error(wire::first_error(*response, is_coordinator_error));
+    state_.on_response(request, *response);
 }
 
 wire::ErrorCode TransactionSender::learn_version(sim::Fiber& fiber, Coordinator& coordinator) {
     if (version_of_ == coordinator.found_at()) return wire::ErrorCode::kNone;
     const wire::ApiVersionsRequest question{.client_software_name = "apache-kafka-java",
                                             .client_software_version = "4.4.0"};
-    const auto answer = coordinator.call(fiber, question, versions::kApiVersions);
-    if (!answer) return answer.error();  // The request itself will also fail.
+    const auto response = coordinator.call(fiber, question, versions::kApiVersions);
+    if (!response) return response.error();  // The request itself will also fail.
     version_of_ = coordinator.found_at();
     std::int16_t version = 0;
-    for (const auto& feature : answer->finalized_features) {
+    for (const auto& feature : response->finalized_features) {
         if (feature.name == "transaction.version") version = feature.max_version_level;
     }
-    state_.learn_version(answer->finalized_features_epoch, version);
+    state_.learn_version(response->finalized_features_epoch, version);
     return wire::ErrorCode::kNone;
 }
 
@@ -189,7 +189,7 @@ Coordinator& TransactionSender::coordinator_for(const TransactionRequest& reques
 }
 
 sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transactional_id,
-                                 const ProducerIdentity& identity) {
+                                 const ProducerIdAndEpoch& identity) {
     sim::Trace& trace = fiber.process().simulation().trace();
     const std::int64_t epoch = identity.epoch.value();
     return {"transaction", trace.intern(transactional_id), epoch, epoch + 1};

@@ -23,7 +23,7 @@
 namespace assize::model::client {
 
 /// Sends the requests of a TransactionState, one at a time: to the coordinator of the transactional
-/// id or of a group, or to any broker if the producer has no transactions. Emits facts about its
+/// id or of a group, or to any broker if the producer has no transactions. Emits events about its
 /// changes. One fiber runs it until the producer ends.
 /// Source: Kafka, Sender.maybeSendAndPollTransactionalRequest. Departs: requests the level of
 /// transaction.version only from the coordinator, once each time that it was looked up.
@@ -32,7 +32,7 @@ public:
     /// `wake_senders` is called when batches that had to wait can be sent.
     /// Requires: destroyed by the fiber `owner`.
     TransactionSender(sim::Fiber& owner, const config::ProducerConfig& config,
-                      Connections& connections, TransactionState& state,
+                      Connections& connections, ProducerTransactionState& state,
                       RecordAccumulator& accumulator, Completion& completion,
                       std::function<void()> wake_senders, sim::Random random)
         : owner_(owner),
@@ -46,8 +46,8 @@ public:
 
     void run(sim::Fiber& fiber);
     /// Waits for the result of a call. Fails with kUnknown past the deadline.
-    TransactionResult await(sim::Fiber& fiber, const TransactionCallPtr& call,
-                            sim::Deadline deadline);
+    TransactionCallResult await(sim::Fiber& fiber, const TransactionCallPtr& call,
+                                sim::Deadline deadline);
     /// Emits the changes since the last call.
     void emit_changes(sim::Fiber& fiber);
 
@@ -65,7 +65,7 @@ private:
     sim::Fiber& owner_;
     const config::ProducerConfig& config_;
     Connections& connections_;
-    TransactionState& state_;
+    ProducerTransactionState& state_;
     RecordAccumulator& accumulator_;
     Completion& completion_;
     std::function<void()> wake_senders_;
@@ -76,8 +76,8 @@ private:
     std::optional<sim::MonotonicInstant> version_of_;  // Look-up time of that coordinator.
 };
 
-/// Returns the subject of facts about a transaction: see model/facts/transaction.h.
+/// Returns the subject of events about a transaction: see model/events/transaction.h.
 sim::Subject transaction_subject(sim::Fiber& fiber, std::string_view transactional_id,
-                                 const ProducerIdentity& identity);
+                                 const ProducerIdAndEpoch& identity);
 
 }  // namespace assize::model::client

@@ -37,7 +37,7 @@ wire::TxnOffsetCommitRequest offset_commit(const Offsets& offsets, const GroupMe
 /// Adds the ids of the topics. Returns false if one is not known: a producer has the metadata of
 /// the topics that it writes to, which are seldom those that it has offsets of.
 bool add_topic_ids(wire::TxnOffsetCommitRequest& commit,
-                   const TransactionState::TopicIdOf& topic_id_of) {
+                   const ProducerTransactionState::TopicIdOf& topic_id_of) {
     for (auto& topic : commit.topics) {
         const auto id = topic_id_of(topic.name);
         if (!id) return false;
@@ -64,7 +64,8 @@ wire::AddPartitionsToTxnRequest partitions_request(const std::vector<TopicPartit
 
 // Continues a call that has timed out, or starts a new one.
 template <class Begin>
-TransactionState::CallResult TransactionState::begin_or_resume(Phase phase, Begin begin) {
+ProducerTransactionState::CallResult ProducerTransactionState::begin_or_resume(Phase phase,
+                                                                               Begin begin) {
     if (!is_transactional()) return sim::Failure(illegal_call());
     if (pending_ && !pending_->call->returned) {
         if (pending_->phase != phase) return sim::Failure(illegal_call());
@@ -76,13 +77,13 @@ TransactionState::CallResult TransactionState::begin_or_resume(Phase phase, Begi
 }
 
 // Returns the error of every call in this state, if any.
-std::optional<TransactionError> TransactionState::refusal() const {
+std::optional<TransactionError> ProducerTransactionState::rejection() const {
     if (has_error()) return error_;
     if (pending_ && !pending_->call->returned) return illegal_call();
     return std::nullopt;
 }
 
-TransactionState::CallResult TransactionState::initialize() {
+ProducerTransactionState::CallResult ProducerTransactionState::initialize() {
     return begin_or_resume(Phase::kInitializing, [&]() -> CallResult {
         if (has_error()) return sim::Failure(*error_);
         if (phase_ != Phase::kUninitialized) return sim::Failure(illegal_call());
@@ -93,15 +94,15 @@ TransactionState::CallResult TransactionState::initialize() {
     });
 }
 
-TransactionResult TransactionState::begin() {
+TransactionCallResult ProducerTransactionState::begin() {
     if (!is_transactional()) return sim::Failure(illegal_call());
-    if (const auto refused = refusal()) return sim::Failure(*refused);
+    if (const auto rejected = rejection()) return sim::Failure(*rejected);
     if (phase_ != Phase::kReady) return sim::Failure(illegal_call());
     phase_ = Phase::kInTransaction;
     return {};
 }
 
-TransactionState::CallResult TransactionState::begin_commit() {
+ProducerTransactionState::CallResult ProducerTransactionState::begin_commit() {
     return begin_or_resume(Phase::kCommitting, [&]() -> CallResult {
         if (has_error()) return sim::Failure(*error_);
         if (phase_ != Phase::kInTransaction) return sim::Failure(illegal_call());
@@ -110,7 +111,7 @@ TransactionState::CallResult TransactionState::begin_commit() {
     });
 }
 
-TransactionState::CallResult TransactionState::begin_abort() {
+ProducerTransactionState::CallResult ProducerTransactionState::begin_abort() {
     return begin_or_resume(Phase::kAborting, [&]() -> CallResult {
         if (phase_ == Phase::kFatalError) return sim::Failure(*error_);
         if (phase_ != Phase::kInTransaction && phase_ != Phase::kAbortableError) {
@@ -123,15 +124,14 @@ TransactionState::CallResult TransactionState::begin_abort() {
     });
 }
 
-TransactionState::CallResult TransactionState::send_offsets(const Offsets& offsets,
-                                                            const GroupMetadata& group,
-                                                            const TopicIdOf& topic_id_of) {
+ProducerTransactionState::CallResult ProducerTransactionState::send_offsets(
+    const Offsets& offsets, const GroupMetadata& group, const TopicIdOf& topic_id_of) {
     if (!is_transactional()) return sim::Failure(illegal_call());
-    if (const auto refused = refusal()) return sim::Failure(*refused);
+    if (const auto rejected = rejection()) return sim::Failure(*rejected);
     const bool names_no_member = group.generation > 0 && group.member_id.empty();
     if (phase_ != Phase::kInTransaction || names_no_member) return sim::Failure(illegal_call());
 
-    const ProducerIdentity& identity = *sequences_.identity();
+    const ProducerIdAndEpoch& identity = *sequences_.identity();
     wire::TxnOffsetCommitRequest commit = offset_commit(offsets, group);
     commit.transactional_id = *options_.transactional_id;
     commit.producer_id = identity.id.value();
@@ -157,13 +157,14 @@ TransactionState::CallResult TransactionState::send_offsets(const Offsets& offse
     return call;
 }
 
-TransactionResult TransactionState::check_send() const {
-    if (const auto refused = refusal()) return sim::Failure(*refused);
+TransactionCallResult ProducerTransactionState::check_send() const {
+    if (const auto rejected = rejection()) return sim::Failure(*rejected);
     if (is_transactional() && phase_ != Phase::kInTransaction) return sim::Failure(illegal_call());
     return {};
 }
 
-void TransactionState::add_partition(const TopicPartition& name, PartitionSequences& partition) {
+void ProducerTransactionState::add_partition(const TopicPartition& name,
+                                             PartitionSequences& partition) {
     if (!is_transactional() || partition.in_transaction != InTransaction::kNo) return;
     partitions_.push_back(&partition);
     if (version_2_) {
@@ -176,13 +177,13 @@ void TransactionState::add_partition(const TopicPartition& name, PartitionSequen
     }
 }
 
-void TransactionState::on_batch_failed(const ProducerBatch& batch, wire::ErrorCode error,
-                                       ProducerSequences::Failure failure) {
+void ProducerTransactionState::on_batch_failed(const ProducerBatch& batch, wire::ErrorCode error,
+                                               ProducerSequences::Failure failure) {
     on_send_failed(error);
     sequences_.on_failed(batch, error, failure);
 }
 
-void TransactionState::on_send_failed(wire::ErrorCode error) {
+void ProducerTransactionState::on_send_failed(wire::ErrorCode error) {
     const ErrorEffect effect = effect_of_failed_batch(error);
     if (effect == ErrorEffect::kFatal) {
         fail_producer(error);
@@ -192,9 +193,9 @@ void TransactionState::on_send_failed(wire::ErrorCode error) {
     }
 }
 
-TransactionState::Call TransactionState::end_transaction(End end) {
+ProducerTransactionState::Call ProducerTransactionState::end_transaction(End end) {
     enqueue_new_partitions();
-    const ProducerIdentity& identity = *sequences_.identity();
+    const ProducerIdAndEpoch& identity = *sequences_.identity();
     const Call call = std::make_shared<TransactionCall>();
     enqueue({.body = wire::EndTxnRequest{.transactional_id = *options_.transactional_id,
                                          .producer_id = identity.id.value(),
@@ -208,7 +209,7 @@ TransactionState::Call TransactionState::end_transaction(End end) {
 }
 
 // Requests the first producer id, or the next epoch.
-void TransactionState::request_identity(const Call& call) {
+void ProducerTransactionState::request_identity(const Call& call) {
     wire::InitProducerIdRequest request{
         .transactional_id = options_.transactional_id,
         .transaction_timeout_ms =
@@ -223,8 +224,8 @@ void TransactionState::request_identity(const Call& call) {
              .call = call});
 }
 
-void TransactionState::learn_version(std::int64_t features_epoch,
-                                     std::int16_t transaction_version) {
+void ProducerTransactionState::learn_version(std::int64_t features_epoch,
+                                             std::int16_t transaction_version) {
     if (features_epoch <= features_epoch_) return;
     features_epoch_ = features_epoch;
     transaction_version_ = transaction_version;
@@ -232,20 +233,20 @@ void TransactionState::learn_version(std::int64_t features_epoch,
 
 // After an upgrade, the next transaction needs a new epoch: otherwise the coordinator could mistake
 // partitions of the last transaction for those of the next (KIP-890).
-void TransactionState::apply_version() {
+void ProducerTransactionState::apply_version() {
     const bool version_2 = transaction_version_ >= 2;
     if (phase_ != Phase::kInitializing && version_2 && !version_2_) needs_new_epoch_ = true;
     version_2_ = version_2;
 }
 
-std::optional<wire::ErrorCode> TransactionState::take_denial_of_producer_id() {
+std::optional<wire::ErrorCode> ProducerTransactionState::take_denial_of_producer_id() {
     if (phase_ != Phase::kAbortableError || sequences_.identity()) return std::nullopt;
     if (!rpc::is_security_error(error_->code)) return std::nullopt;
     phase_ = Phase::kUninitialized;
     return std::exchange(error_, std::nullopt)->code;
 }
 
-void TransactionState::prepare(Batches batches) {
+void ProducerTransactionState::prepare(Batches batches) {
     if (phase_ == Phase::kFatalError) return;
     if (!sequences_.resolve()) {
         if (!version_2_) needs_new_epoch_ = true;
@@ -263,7 +264,7 @@ void TransactionState::prepare(Batches batches) {
     }
 }
 
-std::optional<TransactionRequest> TransactionState::next_request(Batches batches) {
+std::optional<TransactionRequest> ProducerTransactionState::next_request(Batches batches) {
     enqueue_new_partitions();
     while (!requests_.empty()) {
         const bool is_end = requests_.front().priority == Priority::kEnd;
@@ -283,9 +284,10 @@ std::optional<TransactionRequest> TransactionState::next_request(Batches batches
     return std::nullopt;
 }
 
-void TransactionState::on_answer(const TransactionRequest& request,
-                                 const wire::InitProducerIdResponse& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) return on_error(request, answer.error_code);
+void ProducerTransactionState::on_response(const TransactionRequest& request,
+                                           const wire::InitProducerIdResponse& response) {
+    if (response.error_code != wire::ErrorCode::kNone)
+        return on_error(request, response.error_code);
     is_busy_ = false;
     const bool is_first = !sequences_.identity();
     if (is_first) {
@@ -293,15 +295,15 @@ void TransactionState::on_answer(const TransactionRequest& request,
     } else {
         sequences_.reset();
     }
-    set_identity({ProducerId(answer.producer_id), ProducerEpoch(answer.producer_epoch)},
+    set_identity({ProducerId(response.producer_id), ProducerEpoch(response.producer_epoch)},
                  is_first ? "the producer started" : "a transaction had failed");
     phase_ = Phase::kReady;
     request.call->end({});
 }
 
-void TransactionState::on_answer(const TransactionRequest& request,
-                                 const wire::AddPartitionsToTxnResponse& answer) {
-    const wire::ErrorCode error = wire::first_error(answer);
+void ProducerTransactionState::on_response(const TransactionRequest& request,
+                                           const wire::AddPartitionsToTxnResponse& response) {
+    const wire::ErrorCode error = wire::first_error(response);
     if (error != wire::ErrorCode::kNone) return on_error(request, error);
     is_busy_ = false;
     for (PartitionSequences* partition : partitions_) {
@@ -313,9 +315,10 @@ void TransactionState::on_answer(const TransactionRequest& request,
     request.call->end({});
 }
 
-void TransactionState::on_answer(const TransactionRequest& request,
-                                 const wire::AddOffsetsToTxnResponse& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) return on_error(request, answer.error_code);
+void ProducerTransactionState::on_response(const TransactionRequest& request,
+                                           const wire::AddOffsetsToTxnResponse& response) {
+    if (response.error_code != wire::ErrorCode::kNone)
+        return on_error(request, response.error_code);
     is_busy_ = false;
     started_ = true;
     enqueue({.body = *request.offsets,
@@ -324,46 +327,49 @@ void TransactionState::on_answer(const TransactionRequest& request,
              .call = request.call});
 }
 
-void TransactionState::on_answer(const TransactionRequest& request,
-                                 const wire::TxnOffsetCommitResponse& answer) {
-    const wire::ErrorCode error = wire::first_error(answer);
+void ProducerTransactionState::on_response(const TransactionRequest& request,
+                                           const wire::TxnOffsetCommitResponse& response) {
+    const wire::ErrorCode error = wire::first_error(response);
     if (error != wire::ErrorCode::kNone) return on_error(request, error);
     is_busy_ = false;
     request.call->end({});
 }
 
-void TransactionState::on_answer(const TransactionRequest& request,
-                                 const wire::EndTxnResponse& answer) {
-    if (answer.error_code != wire::ErrorCode::kNone) return on_error(request, answer.error_code);
+void ProducerTransactionState::on_response(const TransactionRequest& request,
+                                           const wire::EndTxnResponse& response) {
+    if (response.error_code != wire::ErrorCode::kNone)
+        return on_error(request, response.error_code);
     is_busy_ = false;
-    if (answer.producer_id >= 0) {
+    if (response.producer_id >= 0) {
         sequences_.reset();
-        set_identity({ProducerId(answer.producer_id), ProducerEpoch(answer.producer_epoch)},
+        set_identity({ProducerId(response.producer_id), ProducerEpoch(response.producer_epoch)},
                      "a transaction has ended");
     }
     on_transaction_over(request.call);
 }
 
-void TransactionState::on_no_answer(const TransactionRequest& request, NoAnswer reason) {
+void ProducerTransactionState::on_no_response(const TransactionRequest& request,
+                                              NoResponse reason) {
     is_busy_ = false;
-    if (reason == NoAnswer::kSent) request.call->maybe_done = true;
+    if (reason == NoResponse::kSent) request.call->maybe_done = true;
     retry(request, wire::ErrorCode::kNetworkException);
 }
 
-void TransactionState::on_no_coordinator(const TransactionRequest& request, wire::ErrorCode error) {
+void ProducerTransactionState::on_no_coordinator(const TransactionRequest& request,
+                                                 wire::ErrorCode error) {
     is_busy_ = false;
     apply(effect_of(wire::ApiKey::kFindCoordinator, error), request, error);
 }
 
-void TransactionState::on_error(const TransactionRequest& request, wire::ErrorCode error) {
+void ProducerTransactionState::on_error(const TransactionRequest& request, wire::ErrorCode error) {
     is_busy_ = false;
     if (error == wire::ErrorCode::kInvalidProducerEpoch) error = wire::ErrorCode::kProducerFenced;
     if (may_be_done_after(error)) request.call->maybe_done = true;
     apply(effect_of(request.api_key(), error), request, error);
 }
 
-void TransactionState::apply(ErrorEffect effect, const TransactionRequest& request,
-                             wire::ErrorCode error) {
+void ProducerTransactionState::apply(ErrorEffect effect, const TransactionRequest& request,
+                                     wire::ErrorCode error) {
     if (effect == ErrorEffect::kRetry) return retry(request, error);
     // A failed abort cannot be repaired by another abort.
     const auto* end = request.as<wire::EndTxnRequest>();
@@ -378,7 +384,7 @@ void TransactionState::apply(ErrorEffect effect, const TransactionRequest& reque
     fail_transaction(error);
 }
 
-void TransactionState::retry(const TransactionRequest& request, wire::ErrorCode error) {
+void ProducerTransactionState::retry(const TransactionRequest& request, wire::ErrorCode error) {
     TransactionRequest again = request;
     again.backoff = options_.retry_backoff;
     const bool is_first_partition = request.as<wire::AddPartitionsToTxnRequest>() && !started_;
@@ -388,13 +394,13 @@ void TransactionState::retry(const TransactionRequest& request, wire::ErrorCode 
     enqueue(std::move(again));
 }
 
-void TransactionState::enqueue(TransactionRequest request) {
+void ProducerTransactionState::enqueue(TransactionRequest request) {
     const auto behind =
         std::ranges::upper_bound(requests_, request.priority, {}, &TransactionRequest::priority);
     requests_.insert(behind, std::move(request));
 }
 
-void TransactionState::enqueue_new_partitions() {
+void ProducerTransactionState::enqueue_new_partitions() {
     if (new_partitions_.empty()) return;
     wire::AddPartitionsToTxnRequest request =
         partitions_request(std::exchange(new_partitions_, {}));
@@ -412,14 +418,15 @@ void TransactionState::enqueue_new_partitions() {
              .call = std::make_shared<TransactionCall>()});
 }
 
-void TransactionState::set_identity(const ProducerIdentity& identity, std::string_view reason) {
+void ProducerTransactionState::set_identity(const ProducerIdAndEpoch& identity,
+                                            std::string_view reason) {
     changes_.emplace_back(IdentityObtained{identity, reason});
     sequences_.set_identity(identity);
 }
 
 // After some errors, the call to end the transaction also waits for a new epoch. Departs: Kafka's
 // producer never requests it if the last error occurs after the call.
-void TransactionState::on_transaction_over(const Call& call) {
+void ProducerTransactionState::on_transaction_over(const Call& call) {
     if (std::exchange(needs_new_epoch_, false)) {
         phase_ = Phase::kInitializing;
         request_identity(call);
@@ -436,17 +443,17 @@ void TransactionState::on_transaction_over(const Call& call) {
 }
 
 // Errors are ignored while a transaction is being aborted.
-void TransactionState::fail_transaction(wire::ErrorCode error) {
+void ProducerTransactionState::fail_transaction(wire::ErrorCode error) {
     if (phase_ == Phase::kAborting || phase_ == Phase::kFatalError) return;
-    const bool was_refused =
+    const bool was_rejected =
         !wire::is_retriable(error) && error != wire::ErrorCode::kInvalidTxnState;
-    if (!was_refused) error = wire::ErrorCode::kTransactionAbortable;
+    if (!was_rejected) error = wire::ErrorCode::kTransactionAbortable;
     error_ = TransactionError{error, Kind::kAbortable};
     if (phase_ != Phase::kAbortableError) changes_.emplace_back(*error_);
     phase_ = Phase::kAbortableError;
 }
 
-void TransactionState::fail_producer(wire::ErrorCode error) {
+void ProducerTransactionState::fail_producer(wire::ErrorCode error) {
     if (phase_ == Phase::kFatalError) return;
     phase_ = Phase::kFatalError;
     error_ = TransactionError{error, Kind::kFatal};

@@ -29,12 +29,12 @@ namespace assize::model::client {
 
 /// A call of the application that ends when the coordinator has responded.
 struct TransactionCall {
-    std::optional<TransactionResult> result = std::nullopt;
+    std::optional<TransactionCallResult> result = std::nullopt;
     bool returned = false;    // The application has the result.
     bool maybe_done = false;  // An attempt may have been executed.
 
     /// Sets the result if there is none yet.
-    void end(const TransactionResult& with) {
+    void end(const TransactionCallResult& with) {
         if (!result) result = with;
     }
 };
@@ -82,11 +82,11 @@ enum class TransactionPhase : std::uint8_t {
 
 /// A new producer id or epoch.
 struct IdentityObtained {
-    ProducerIdentity identity;
+    ProducerIdAndEpoch identity;
     std::string_view reason;
 };
-/// A change that is emitted as a fact: a new identity, or an error that ends the transaction or the
-/// producer.
+/// A change that is emitted as an event: a new identity, or an error that ends the transaction or
+/// the producer.
 using ProducerChange = std::variant<IdentityObtained, TransactionError>;
 
 /// The state of an idempotent producer, with or without transactions: its calls, the resulting
@@ -95,7 +95,7 @@ using ProducerChange = std::variant<IdentityObtained, TransactionError>;
 /// Invariant: an illegal call changes nothing.
 /// Source: Kafka, TransactionManager; KIP-98, KIP-360, KIP-447, KIP-890;
 /// docs/kafka/rules.md#producers-with-transactions. Departs: no two-phase commit (KIP-939).
-class TransactionState {
+class ProducerTransactionState {
 public:
     struct Options {
         std::optional<std::string> transactional_id = std::nullopt;
@@ -106,7 +106,7 @@ public:
     using Call = TransactionCallPtr;
     using CallResult = sim::Result<Call, TransactionError>;
 
-    explicit TransactionState(Options options)
+    explicit ProducerTransactionState(Options options)
         : options_(std::move(options)),
           sequences_(options_.transactional_id ? ProducerSequences::Of::kTransactionalProducer
                                                : ProducerSequences::Of::kIdempotentProducer,
@@ -135,7 +135,7 @@ public:
     // continues.
 
     CallResult initialize();
-    TransactionResult begin();
+    TransactionCallResult begin();
     CallResult begin_commit();
     CallResult begin_abort();
     /// `topic_id_of`: returns the id of a topic, if the producer's metadata has it.
@@ -143,7 +143,7 @@ public:
     CallResult send_offsets(const Offsets& offsets, const GroupMetadata& group,
                             const TopicIdOf& topic_id_of);
     /// Checks whether a record can be sent now.
-    TransactionResult check_send() const;
+    TransactionCallResult check_send() const;
     /// Called when a record was added to a batch. Requires: check_send() succeeds.
     void add_partition(const TopicPartition& name, PartitionSequences& partition);
 
@@ -181,15 +181,18 @@ public:
     /// Returns the request to send now, if any. A transaction ends when no batches are left. No
     /// batch can be sent until one of the functions below is called with the request.
     std::optional<TransactionRequest> next_request(Batches batches);
-    void on_answer(const TransactionRequest& request, const wire::InitProducerIdResponse& answer);
-    void on_answer(const TransactionRequest& request,
-                   const wire::AddPartitionsToTxnResponse& answer);
-    void on_answer(const TransactionRequest& request, const wire::AddOffsetsToTxnResponse& answer);
-    void on_answer(const TransactionRequest& request, const wire::TxnOffsetCommitResponse& answer);
-    void on_answer(const TransactionRequest& request, const wire::EndTxnResponse& answer);
+    void on_response(const TransactionRequest& request,
+                     const wire::InitProducerIdResponse& response);
+    void on_response(const TransactionRequest& request,
+                     const wire::AddPartitionsToTxnResponse& response);
+    void on_response(const TransactionRequest& request,
+                     const wire::AddOffsetsToTxnResponse& response);
+    void on_response(const TransactionRequest& request,
+                     const wire::TxnOffsetCommitResponse& response);
+    void on_response(const TransactionRequest& request, const wire::EndTxnResponse& response);
     /// Called when the request could not be sent, or had no response. It is sent again.
-    enum class NoAnswer : std::uint8_t { kNotSent, kSent };
-    void on_no_answer(const TransactionRequest& request, NoAnswer reason);
+    enum class NoResponse : std::uint8_t { kNotSent, kSent };
+    void on_no_response(const TransactionRequest& request, NoResponse reason);
     /// Called when the coordinator for the request cannot be found, or the login is refused.
     void on_no_coordinator(const TransactionRequest& request, wire::ErrorCode error);
     /// Sets the level of transaction.version that a broker returned, with the epoch of its
@@ -210,7 +213,7 @@ private:
 
     template <class Begin>
     CallResult begin_or_resume(Phase phase, Begin begin);
-    std::optional<TransactionError> refusal() const;
+    std::optional<TransactionError> rejection() const;
     bool has_error() const {
         return phase_ == Phase::kAbortableError || phase_ == Phase::kFatalError;
     }
@@ -224,7 +227,7 @@ private:
     void retry(const TransactionRequest& request, wire::ErrorCode error);
     void on_error(const TransactionRequest& request, wire::ErrorCode error);
     void apply(ErrorEffect effect, const TransactionRequest& request, wire::ErrorCode error);
-    void set_identity(const ProducerIdentity& identity, std::string_view reason);
+    void set_identity(const ProducerIdAndEpoch& identity, std::string_view reason);
     void on_transaction_over(const Call& call);
     void fail_transaction(wire::ErrorCode error);
     void fail_producer(wire::ErrorCode error);

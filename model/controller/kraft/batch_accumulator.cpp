@@ -7,7 +7,7 @@
 
 namespace assize::model::kraft {
 
-sim::Result<AppendedAt, AppendError> BatchAccumulator::append(
+sim::Result<AppendedAt, RaftAppendError> BatchAccumulator::append(
     const std::vector<wire::Bytes>& records, Atomicity atomicity, const Now& now) {
     INVARIANT(!records.empty(), "an append of nothing");
     const auto most = static_cast<std::size_t>(options_.batch_bytes_max);
@@ -19,9 +19,9 @@ sim::Result<AppendedAt, AppendError> BatchAccumulator::append(
     }
     const std::size_t largest =
         atomicity == Atomicity::kOneBatch ? total : *std::max_element(sizes.begin(), sizes.end());
-    if (wire::layout::kHeaderSize + largest > most) return sim::Failure(AppendError::kTooLarge);
+    if (wire::layout::kHeaderSize + largest > most) return sim::Failure(RaftAppendError::kTooLarge);
     if (queued_bytes_ + total > options_.queued_bytes_max) {
-        return sim::Failure(AppendError::kTooMuchQueued);
+        return sim::Failure(RaftAppendError::kTooMuchQueued);
     }
 
     if (atomicity == Atomicity::kOneBatch && open_ && open_->estimated_size() + total > most) {

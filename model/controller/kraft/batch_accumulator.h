@@ -27,7 +27,7 @@ struct AppendedAt {
 };
 
 /// Reason why no record was appended.
-enum class AppendError : std::uint8_t {
+enum class RaftAppendError : std::uint8_t {
     kNotLeader,      // Not leader in that epoch, or about to resign.
     kTooLarge,       // A record or an atomic batch exceeds RaftOptions::batch_bytes_max.
     kTooMuchQueued,  // The disk or the quorum is too slow: retry later.
@@ -56,8 +56,8 @@ public:
         std::int64_t wall_ms;
     };
     /// Fails: kTooLarge, kTooMuchQueued; then no record was added. Requires: at least one record.
-    sim::Result<AppendedAt, AppendError> append(const std::vector<wire::Bytes>& records,
-                                                Atomicity atomicity, const Now& now);
+    sim::Result<AppendedAt, RaftAppendError> append(const std::vector<wire::Bytes>& records,
+                                                    Atomicity atomicity, const Now& now);
     /// Adds a batch with one control record, which does not linger.
     void append_control(const wire::ControlMessage& message, const Now& now);
 

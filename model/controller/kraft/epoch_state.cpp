@@ -19,7 +19,7 @@ auto illegal(std::string_view why) {
 
 /// Returns the deadline of a pending election, if there is one: new epochs do not postpone it.
 /// Source: QuorumState.transitionToUnattached.
-MonotonicInstant election_deadline_after(const Membership& node, const EpochState& from,
+MonotonicInstant election_deadline_after(const RaftIdentity& node, const EpochState& from,
                                          const Deadlines& deadlines) {
     if (!node.is_voter()) return MonotonicInstant::never();
     if (const auto* unattached = std::get_if<Unattached>(&from.role)) {
@@ -38,8 +38,8 @@ MonotonicInstant election_deadline_after(const Membership& node, const EpochStat
 }
 
 bool grants_pre_vote(const EpochState& state) {
-    if (std::holds_alternative<Leader>(state.role)) return false;
-    const auto* follower = std::get_if<Follower>(&state.role);
+    if (std::holds_alternative<LeaderRole>(state.role)) return false;
+    const auto* follower = std::get_if<FollowerRole>(&state.role);
     return !follower || !follower->has_fetched;  // A follower that has fetched rejects others.
 }
 
@@ -55,8 +55,8 @@ bool grants_vote(const EpochState& state, const ReplicaKey& candidate, bool up_t
 
 }  // namespace
 
-EpochState initial_state(const Membership& node, const ElectionState& stored, LeaderEpoch log_epoch,
-                         const Deadlines& deadlines) {
+EpochState initial_state(const RaftIdentity& node, const ElectionState& stored,
+                         LeaderEpoch log_epoch, const Deadlines& deadlines) {
     const auto election_deadline = node.is_voter() ? deadlines.election : MonotonicInstant::never();
     if (log_epoch > stored.epoch) {
         return {.election = {.epoch = log_epoch}, .role = Unattached{election_deadline}};
@@ -68,7 +68,7 @@ EpochState initial_state(const Membership& node, const ElectionState& stored, Le
                                  .preferred_successors = {}}};
     }
     if (stored.leader) {
-        return {.election = stored, .role = Follower{.fetch_deadline = deadlines.fetch}};
+        return {.election = stored, .role = FollowerRole{.fetch_deadline = deadlines.fetch}};
     }
     if (node.is_voter() && stored.voted == node.self) {
         return {.election = stored,
@@ -78,7 +78,7 @@ EpochState initial_state(const Membership& node, const ElectionState& stored, Le
     return {.election = stored, .role = Unattached{election_deadline}};
 }
 
-Transition to_unattached(const Membership& node, const EpochState& from, LeaderEpoch epoch,
+Transition to_unattached(const RaftIdentity& node, const EpochState& from, LeaderEpoch epoch,
                          const Deadlines& deadlines) {
     if (epoch < from.epoch()) return illegal("to an epoch that is over");
     const bool same_epoch = epoch == from.epoch();
@@ -91,7 +91,7 @@ Transition to_unattached(const Membership& node, const EpochState& from, LeaderE
                       .role = Unattached{election_deadline_after(node, from, deadlines)}};
 }
 
-Transition to_voted(const Membership& node, const EpochState& from, const ReplicaKey& candidate,
+Transition to_voted(const RaftIdentity& node, const EpochState& from, const ReplicaKey& candidate,
                     const Deadlines& deadlines) {
     if (!node.is_voter()) return illegal("an observer has no vote");
     if (candidate.id == node.self.id) return illegal("votes for itself without being a candidate");
@@ -110,13 +110,13 @@ Transition to_voted(const Membership& node, const EpochState& from, const Replic
     return voted;
 }
 
-Transition to_follower(const Membership& node, const EpochState& from, LeaderEpoch epoch,
+Transition to_follower(const RaftIdentity& node, const EpochState& from, LeaderEpoch epoch,
                        BrokerId leader, const Deadlines& deadlines) {
     if (leader == node.self.id) return illegal("follows itself");
     if (epoch < from.epoch()) return illegal("to an epoch that is over");
     const bool same_epoch = epoch == from.epoch();
-    if (same_epoch && is<Follower>(from)) return illegal("follows already in this epoch");
-    if (same_epoch && (is<Leader>(from) || is<Resigned>(from))) {
+    if (same_epoch && is<FollowerRole>(from)) return illegal("follows already in this epoch");
+    if (same_epoch && (is<LeaderRole>(from) || is<Resigned>(from))) {
         return illegal("follows in an epoch that it led");
     }
     if (same_epoch && from.election.leader && from.election.leader != leader) {
@@ -125,20 +125,21 @@ Transition to_follower(const Membership& node, const EpochState& from, LeaderEpo
 
     ElectionState election{.epoch = epoch, .leader = leader};
     if (same_epoch) election.voted = from.election.voted;
-    return EpochState{.election = election, .role = Follower{.fetch_deadline = deadlines.fetch}};
+    return EpochState{.election = election,
+                      .role = FollowerRole{.fetch_deadline = deadlines.fetch}};
 }
 
-Transition to_prospective(const Membership& node, const EpochState& from,
+Transition to_prospective(const RaftIdentity& node, const EpochState& from,
                           const Deadlines& deadlines) {
     if (!node.is_voter()) return illegal("an observer runs for leader");
-    if (is<Leader>(from) || is<Resigned>(from)) return illegal("runs in an epoch that it led");
+    if (is<LeaderRole>(from) || is<Resigned>(from)) return illegal("runs in an epoch that it led");
     if (is<Prospective>(from)) return illegal("prospective already");
     return EpochState{.election = from.election,
                       .role = Prospective{.tally = VoteTally(node.voters, node.self.id),
                                           .election_deadline = deadlines.election}};
 }
 
-Transition to_candidate(const Membership& node, const EpochState& from,
+Transition to_candidate(const RaftIdentity& node, const EpochState& from,
                         const Deadlines& deadlines) {
     if (!node.is_voter()) return illegal("an observer runs for leader");
     const auto* prospective = std::get_if<Prospective>(&from.role);
@@ -150,18 +151,19 @@ Transition to_candidate(const Membership& node, const EpochState& from,
                                         .election_deadline = deadlines.election}};
 }
 
-Transition to_leader(const Membership& node, const EpochState& from,
+Transition to_leader(const RaftIdentity& node, const EpochState& from,
                      const LeaderProgress& progress) {
     const auto* candidate = std::get_if<Candidate>(&from.role);
     if (!candidate) return illegal("leads without an election");
     if (!candidate->tally.won()) return illegal("leads without a majority");
     ElectionState election = from.election;
     election.leader = node.self.id;
-    return EpochState{.election = election, .role = Leader{progress}};
+    return EpochState{.election = election, .role = LeaderRole{progress}};
 }
 
-Transition to_resigned(const Membership& node, const EpochState& from, const Deadlines& deadlines) {
-    const auto* leader = std::get_if<Leader>(&from.role);
+Transition to_resigned(const RaftIdentity& node, const EpochState& from,
+                       const Deadlines& deadlines) {
+    const auto* leader = std::get_if<LeaderRole>(&from.role);
     if (!leader) return illegal("resigns without leading");
     Resigned resigned{.election_deadline = deadlines.election,
                       .unacknowledged = {},
@@ -172,7 +174,7 @@ Transition to_resigned(const Membership& node, const EpochState& from, const Dea
     return EpochState{.election = from.election, .role = std::move(resigned)};
 }
 
-bool can_grant_vote(const Membership& node, const EpochState& state, VoteKind kind,
+bool can_grant_vote(const RaftIdentity& node, const EpochState& state, VoteKind kind,
                     const ReplicaKey& candidate, const LogPosition& candidate_log,
                     const LogPosition& own_log) {
     if (!node.is_voter()) return false;

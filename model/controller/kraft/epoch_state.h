@@ -9,7 +9,7 @@
 #include "model/controller/kraft/leader_progress.h"
 #include "model/controller/kraft/quorum_state_file.h"
 #include "model/controller/kraft/voter_set.h"
-#include "model/facts/kraft.h"
+#include "model/events/kraft.h"
 #include "model/types.h"
 #include "sim/result.h"
 #include "sim/time.h"
@@ -30,10 +30,10 @@ struct Candidate {
     VoteTally tally;
     sim::MonotonicInstant election_deadline;  // Also applies after a lost vote.
 };
-struct Leader {
+struct LeaderRole {
     LeaderProgress progress;
 };
-struct Follower {
+struct FollowerRole {
     sim::MonotonicInstant fetch_deadline;
     bool has_fetched = false;  // Has fetched from this leader.
 };
@@ -44,7 +44,8 @@ struct Resigned {
     std::vector<ReplicaKey> preferred_successors;
 };
 
-using RoleState = std::variant<Unattached, Prospective, Candidate, Leader, Follower, Resigned>;
+using RoleState =
+    std::variant<Unattached, Prospective, Candidate, LeaderRole, FollowerRole, Resigned>;
 
 /// State of a node in the quorum.
 /// Invariant: election.leader is this node only if it is leader or resigned; a follower has a
@@ -58,7 +59,7 @@ struct EpochState {
 };
 
 /// Identity of the node.
-struct Membership {
+struct RaftIdentity {
     ReplicaKey self;
     VoterSet voters;
 
@@ -82,32 +83,34 @@ struct Deadlines {
 // reason why it is not allowed.
 
 /// Returns the state after a start, from the stored state and the epoch of the last log record.
-EpochState initial_state(const Membership& node, const ElectionState& stored, LeaderEpoch log_epoch,
-                         const Deadlines& deadlines);
+EpochState initial_state(const RaftIdentity& node, const ElectionState& stored,
+                         LeaderEpoch log_epoch, const Deadlines& deadlines);
 
 /// A greater epoch was received, or a pre-vote was lost in the same epoch.
-Transition to_unattached(const Membership& node, const EpochState& from, LeaderEpoch epoch,
+Transition to_unattached(const RaftIdentity& node, const EpochState& from, LeaderEpoch epoch,
                          const Deadlines& deadlines);
 /// Votes for another node, and restarts the election timeout.
-Transition to_voted(const Membership& node, const EpochState& from, const ReplicaKey& candidate,
+Transition to_voted(const RaftIdentity& node, const EpochState& from, const ReplicaKey& candidate,
                     const Deadlines& deadlines);
 /// The leader was received.
-Transition to_follower(const Membership& node, const EpochState& from, LeaderEpoch epoch,
+Transition to_follower(const RaftIdentity& node, const EpochState& from, LeaderEpoch epoch,
                        BrokerId leader, const Deadlines& deadlines);
-Transition to_prospective(const Membership& node, const EpochState& from,
+Transition to_prospective(const RaftIdentity& node, const EpochState& from,
                           const Deadlines& deadlines);
 /// Starts the next epoch, and votes for itself.
-Transition to_candidate(const Membership& node, const EpochState& from, const Deadlines& deadlines);
-Transition to_leader(const Membership& node, const EpochState& from,
+Transition to_candidate(const RaftIdentity& node, const EpochState& from,
+                        const Deadlines& deadlines);
+Transition to_leader(const RaftIdentity& node, const EpochState& from,
                      const LeaderProgress& progress);
-Transition to_resigned(const Membership& node, const EpochState& from, const Deadlines& deadlines);
+Transition to_resigned(const RaftIdentity& node, const EpochState& from,
+                       const Deadlines& deadlines);
 
 enum class VoteKind : std::uint8_t { kStandard, kPreVote };
 
 /// Returns true if a node grants its vote to a candidate of its own epoch, or its pre-vote to one
 /// of its own or a greater epoch.
 /// Source: canGrantVote of Kafka's states; docs/kafka/rules.md#quorum-votes.
-bool can_grant_vote(const Membership& node, const EpochState& state, VoteKind kind,
+bool can_grant_vote(const RaftIdentity& node, const EpochState& state, VoteKind kind,
                     const ReplicaKey& candidate, const LogPosition& candidate_log,
                     const LogPosition& own_log);
 

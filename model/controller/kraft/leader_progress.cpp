@@ -76,12 +76,13 @@ void LeaderProgress::note_fetch(BrokerId replica, MonotonicInstant now) {
 MonotonicInstant LeaderProgress::next_begin_quorum_epoch(BrokerId voter,
                                                          sim::Duration interval) const {
     const ReplicaProgress& progress = voters_.at(voter);
-    const auto last = std::max(progress.last_told, progress.last_fetch);  // None is the minimum.
+    const auto last =
+        std::max(progress.last_notified, progress.last_fetch);  // None is the minimum.
     return last ? *last + interval : MonotonicInstant::origin();
 }
 
 void LeaderProgress::sent_begin_quorum_epoch(BrokerId voter, MonotonicInstant now) {
-    voters_.at(voter).last_told = now;
+    voters_.at(voter).last_notified = now;
 }
 
 std::vector<ReplicaKey> LeaderProgress::successors() const {

@@ -18,7 +18,7 @@ struct ReplicaProgress {
     std::optional<Offset> end = std::nullopt;  // It has all records below on disk.
     std::optional<sim::MonotonicInstant> last_fetch = std::nullopt;
     std::optional<sim::MonotonicInstant> last_caught_up = std::nullopt;
-    std::optional<sim::MonotonicInstant> last_told = std::nullopt;  // In this epoch.
+    std::optional<sim::MonotonicInstant> last_notified = std::nullopt;  // In this epoch.
     Offset leader_end_at_last_fetch = Offset(0);
 };
 

@@ -69,7 +69,7 @@ sim::Result<void, wire::ErrorCode> ListenerFeed::load_snapshot(sim::Fiber& fiber
 
 void ListenerFeed::notify_leader(const LeaderAndEpoch& leader,
                                  const std::optional<Offset>& epoch_start, const Context& context) {
-    if (told_ == leader) return;
+    if (reported_ == leader) return;
     writable_ = false;
     if (epoch_start) {
         if (next_ <= *epoch_start) return;  // Earlier committed records are missing.
@@ -81,7 +81,7 @@ void ListenerFeed::notify_leader(const LeaderAndEpoch& leader,
                                  {.changed = sim::Changed::kYes,
                                   .subjects = {epoch_subject(context.incarnation, leader.epoch)}});
     }
-    told_ = leader;
+    reported_ = leader;
     listener_.on_leader_change(leader);
 }
 

@@ -6,7 +6,7 @@
 
 #include "model/controller/kraft/listener.h"
 #include "model/controller/kraft/metadata_log.h"
-#include "model/facts/kraft.h"
+#include "model/events/kraft.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/fiber.h"
@@ -50,7 +50,7 @@ private:
     RaftListener& listener_;
     MetadataLog& log_;
     Offset next_{0};
-    std::optional<LeaderAndEpoch> told_;
+    std::optional<LeaderAndEpoch> reported_;
     bool writable_ = false;
 };
 

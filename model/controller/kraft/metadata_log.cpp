@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "model/controller/kraft/subjects.h"
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/wall_clock.h"
 #include "model/planted_bug_list.h"
 

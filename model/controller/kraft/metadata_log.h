@@ -66,7 +66,7 @@ public:
     /// Deletes the whole log if the latest snapshot is beyond its end. Returns true if it did.
     Result<bool> truncate_to_latest_snapshot(sim::Fiber& fiber);
 
-    /// Sets the high watermark of the partition log, which facts and limits use.
+    /// Sets the high watermark of the partition log, which events and limits use.
     void update_high_watermark(Offset high_watermark);
 
     /// Deletes old snapshots, and the log before the earliest remaining one.

@@ -13,8 +13,8 @@ sim::Result<PeerResponse, TransportError> ask(sim::Fiber& fiber, BrokerId to, co
                                               Transport& transport, sim::Deadline deadline) {
     return std::visit(
         [&](const auto& request) -> sim::Result<PeerResponse, TransportError> {
-            auto answer = TRY(transport.call(fiber, to, request, deadline));
-            return PeerResponse(std::move(answer));
+            auto response = TRY(transport.call(fiber, to, request, deadline));
+            return PeerResponse(std::move(response));
         },
         question);
 }
@@ -82,11 +82,11 @@ void Peers::run(sim::Fiber& fiber, BrokerId to, Transport& transport,
         }
         Query question = *std::exchange(peer.question, std::nullopt);
         const std::uint64_t asked_after = resets_;
-        auto answer = ask(fiber, to, question, transport, fiber.after(request_timeout_));
+        auto response = ask(fiber, to, question, transport, fiber.after(request_timeout_));
         if (resets_ != asked_after) continue;
         peer.busy = false;
-        if (!answer) back_off(to, fiber.now());
-        deliver({.with = to, .question = std::move(question), .answer = std::move(answer)});
+        if (!response) back_off(to, fiber.now());
+        deliver({.with = to, .question = std::move(question), .response = std::move(response)});
     }
 }
 

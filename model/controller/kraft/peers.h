@@ -32,7 +32,7 @@ using PeerResponse =
 struct Exchange {
     BrokerId with;
     Query question;
-    sim::Result<PeerResponse, TransportError> answer;
+    sim::Result<PeerResponse, TransportError> response;
 };
 
 /// Requests to the other voters: one at a time to each, and a backoff after a failed

@@ -7,7 +7,7 @@
 #include <limits>
 
 #include "model/controller/kraft/subjects.h"
-#include "model/facts/kraft.h"
+#include "model/events/kraft.h"
 #include "model/log/disk_files.h"
 
 namespace assize::model::kraft {

@@ -39,7 +39,7 @@ public:
 
     const ElectionState& stored() const { return stored_; }
 
-    /// Replaces the stored state and emits a fact. Durable when it returns.
+    /// Replaces the stored state and emits an event. Durable when it returns.
     /// Fails: the error of the directory.
     sim::Result<void, wire::ErrorCode> store(sim::Fiber& fiber, const ElectionState& state);
 

@@ -20,7 +20,7 @@ std::vector<std::int32_t> numbers(const std::vector<BrokerId>& ids) {
     return sim::collect<std::int32_t>(ids, &BrokerId::value);
 }
 
-std::vector<BrokerId> others(const Membership& node) {
+std::vector<BrokerId> others(const RaftIdentity& node) {
     std::vector<BrokerId> ids;
     for (const BrokerId id : node.voters.ids()) {
         if (id != node.self.id) ids.push_back(id);
@@ -28,8 +28,8 @@ std::vector<BrokerId> others(const Membership& node) {
     return ids;
 }
 
-Membership membership_of(const RaftOptions& options, const log::LogDirectory& directory) {
-    Membership node{.self = {.id = options.node}, .voters = options.voters};
+RaftIdentity membership_of(const RaftOptions& options, const log::LogDirectory& directory) {
+    RaftIdentity node{.self = {.id = options.node}, .voters = options.voters};
     if (!directory.id().is_zero()) node.self.directory_id = directory.id();
     return node;
 }
@@ -43,7 +43,7 @@ sim::Random random_of(const log::LogDirectory& directory) {
 }
 
 /// Returns the record that begins an epoch, with the leader and the voters that elected it.
-wire::LeaderChangeMessage leader_change(const Membership& node, const VoteTally& tally) {
+wire::LeaderChangeMessage leader_change(const RaftIdentity& node, const VoteTally& tally) {
     wire::LeaderChangeMessage message{.leader_id = node.self.id.value()};
     for (const ReplicaKey& voter : node.voters.voters()) {
         message.voters.push_back({.voter_id = voter.id.value(),
@@ -88,7 +88,7 @@ void RaftMachine::start(sim::Fiber& fiber) {
         snapshot_ends.push_back(id.offset.value());
     }
     const ElectionState& stored = file_.stored();
-    emit_fact(KraftStarted{
+    emit_event(KraftStarted{
         .node = node_.self.id.value(),
         .directory_id = node_.self.directory_id ? to_string(*node_.self.directory_id) : "",
         .voters = numbers(node_.voters.ids()),
@@ -119,7 +119,7 @@ bool RaftMachine::become(sim::Fiber& fiber, const Transition& transition, KraftR
         }
     }
     const auto& voted = next.election.voted;
-    emit_fact(KraftStateChanged{
+    emit_event(KraftStateChanged{
         .node = node_.self.id.value(),
         .from = state_.role_name(),
         .from_epoch = state_.epoch().value(),
@@ -163,7 +163,7 @@ bool RaftMachine::become_leader(sim::Fiber& fiber) {
 void RaftMachine::fail(const std::string& why, bool truncates_committed) {
     if (failed_) return;
     failed_ = true;
-    emit_fact(KraftFailed{
+    emit_event(KraftFailed{
         .node = node_.self.id.value(), .why = why, .truncates_committed = truncates_committed});
     progress_.notify_all();
 }
@@ -201,9 +201,9 @@ Deadlines RaftMachine::fresh_deadlines(sim::Fiber& fiber) {
 }
 
 template <class F>
-void RaftMachine::emit_fact(const F& fact) const {
-    incarnation().emit(fact, {.changed = sim::Changed::kYes,
-                              .subjects = {epoch_subject(incarnation(), state_.epoch())}});
+void RaftMachine::emit_event(const F& event) const {
+    incarnation().emit(event, {.changed = sim::Changed::kYes,
+                               .subjects = {epoch_subject(incarnation(), state_.epoch())}});
 }
 
 bool RaftMachine::stopped(sim::MonotonicInstant now) const {
@@ -212,12 +212,11 @@ bool RaftMachine::stopped(sim::MonotonicInstant now) const {
     return state_.election.leader && *state_.election.leader != node_.self.id;
 }
 
-sim::Result<AppendedAt, AppendError> RaftMachine::append(LeaderEpoch epoch,
-                                                         const std::vector<wire::Bytes>& records,
-                                                         Atomicity atomicity) {
+sim::Result<AppendedAt, RaftAppendError> RaftMachine::append(
+    LeaderEpoch epoch, const std::vector<wire::Bytes>& records, Atomicity atomicity) {
     const bool leads = accumulator_ && accumulator_->epoch() == epoch && !failed_;
     if (!leads || is_stopping() || resignation_requested_ == epoch) {
-        return sim::Failure(AppendError::kNotLeader);
+        return sim::Failure(RaftAppendError::kNotLeader);
     }
     sim::Host& host = incarnation().process().host();
     const sim::Instant now = incarnation().process().simulation().now();
@@ -241,7 +240,7 @@ LeaderAndEpoch RaftMachine::leader_and_epoch() const {
 }
 
 std::optional<Offset> RaftMachine::leader_high_watermark() const {
-    const auto* leader = std::get_if<Leader>(&state_.role);
+    const auto* leader = std::get_if<LeaderRole>(&state_.role);
     return leader ? leader->progress.high_watermark() : std::nullopt;
 }
 

@@ -14,7 +14,7 @@
 #include "model/controller/kraft/peers.h"
 #include "model/controller/kraft/quorum_state_file.h"
 #include "model/controller/kraft/raft_messages.h"
-#include "model/facts/kraft.h"
+#include "model/events/kraft.h"
 #include "model/log/log_directory.h"
 #include "model/types.h"
 #include "model/wire/bytes.h"
@@ -47,14 +47,14 @@ public:
 
     // --- Functions that do not wait.
 
-    sim::Result<AppendedAt, AppendError> append(LeaderEpoch epoch,
-                                                const std::vector<wire::Bytes>& records,
-                                                Atomicity atomicity);
+    sim::Result<AppendedAt, RaftAppendError> append(LeaderEpoch epoch,
+                                                    const std::vector<wire::Bytes>& records,
+                                                    Atomicity atomicity);
     void request_resignation(LeaderEpoch epoch);
     void request_stop(sim::Duration patience);
 
     const RaftOptions& options() const { return options_; }
-    const Membership& membership() const { return node_; }
+    const RaftIdentity& membership() const { return node_; }
     const EpochState& state() const { return state_; }
     LeaderAndEpoch leader_and_epoch() const;
     const std::optional<Offset>& high_watermark() const { return high_watermark_; }
@@ -102,21 +102,21 @@ private:
     bool is_stopping() const { return stop_at_.has_value(); }
     sim::Incarnation incarnation() const { return directory_.incarnation(); }
     template <class F>
-    void emit_fact(const F& fact) const;
+    void emit_event(const F& event) const;
 
     // --- Periodic work (raft_machine_poll.cpp).
     sim::MonotonicInstant poll_role(sim::Fiber& fiber);
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Unattached& unattached);
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Prospective& prospective);
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Candidate& candidate);
-    sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Leader& leader);
-    sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Follower& follower);
+    sim::MonotonicInstant poll_in(sim::Fiber& fiber, const LeaderRole& leader);
+    sim::MonotonicInstant poll_in(sim::Fiber& fiber, const FollowerRole& follower);
     sim::MonotonicInstant poll_in(sim::Fiber& fiber, const Resigned& resigned);
     void lose_pre_election(sim::Fiber& fiber, KraftReason reason);
     void emit_election_won(const VoteTally& tally, VoteKind kind);
     void resign(sim::Fiber& fiber, KraftReason reason);
     sim::MonotonicInstant send_votes(sim::Fiber& fiber, const VoteTally& tally, VoteKind kind);
-    sim::MonotonicInstant send_begin_quorum_epochs(sim::Fiber& fiber, const Leader& leader);
+    sim::MonotonicInstant send_begin_quorum_epochs(sim::Fiber& fiber, const LeaderRole& leader);
     void send_fetch(BrokerId to);
     /// Fetches from the leader, or from another voter during the backoff after an error of the
     /// leader: the response contains the new leader, if there is one.
@@ -128,47 +128,48 @@ private:
     sim::MonotonicInstant apply_retention(sim::Fiber& fiber);
 
     // --- Progress of replication (raft_machine_poll.cpp).
-    void leader_advanced(Leader& leader);
+    void leader_advanced(LeaderRole& leader);
     void note_progress(const ReplicaKey& replica, Offset end);
     void set_high_watermark(Offset to, bool as_leader);
-    void learn_high_watermark(Offset told);
+    void learn_high_watermark(Offset reported);
 
     // --- Requests (raft_machine_requests.cpp).
     QuorumStatus standing(wire::ErrorCode error) const;
     bool is_this_cluster(const std::optional<std::string>& cluster_id) const;
     bool is_this_voter(std::int32_t voter_id, const Uuid& directory_id) const;
-    wire::ErrorCode refusal_of_leader_request(std::int32_t epoch) const;
+    wire::ErrorCode rejection_of_leader_request(std::int32_t epoch) const;
     wire::ErrorCode check_vote(const wire::VoteRequest::Topic::Partition& partition) const;
     bool vote(sim::Fiber& fiber, const wire::VoteRequest::Topic::Partition& partition);
     void emit_vote(const wire::VoteRequest::Topic::Partition& partition, bool granted,
                    wire::ErrorCode error) const;
     void respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
                           const wire::FetchRequest::Topic::Partition& from,
-                          wire::FetchResponse::Response::Partition& answer);
+                          wire::FetchResponse::Response::Partition& response);
     void respond_to_fetch_snapshot(sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
                                    const wire::FetchSnapshotRequest::Topic::Partition& from,
-                                   wire::FetchSnapshotResponse::Topic::Partition& answer);
+                                   wire::FetchSnapshotResponse::Topic::Partition& response);
 
     // --- Responses (raft_machine_responses.cpp).
     /// Handles the epoch and leader in a response. Returns true if the caller should handle the
     /// rest.
-    bool is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing);
-    void on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRequest& question,
-                   const wire::VoteResponse& answer);
-    void on_answer(sim::Fiber& fiber, BrokerId from, const wire::BeginQuorumEpochRequest& question,
-                   const wire::BeginQuorumEpochResponse& answer);
-    void on_answer(sim::Fiber& fiber, BrokerId from, const wire::EndQuorumEpochRequest& question,
-                   const wire::EndQuorumEpochResponse& answer);
-    void on_answer(sim::Fiber& fiber, BrokerId from, const wire::FetchRequest& question,
-                   const wire::FetchResponse& answer);
-    void on_answer(sim::Fiber& fiber, BrokerId from, const wire::FetchSnapshotRequest& question,
-                   const wire::FetchSnapshotResponse& answer);
+    bool is_useful(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing);
+    void on_response(sim::Fiber& fiber, BrokerId from, const wire::VoteRequest& question,
+                     const wire::VoteResponse& response);
+    void on_response(sim::Fiber& fiber, BrokerId from,
+                     const wire::BeginQuorumEpochRequest& question,
+                     const wire::BeginQuorumEpochResponse& response);
+    void on_response(sim::Fiber& fiber, BrokerId from, const wire::EndQuorumEpochRequest& question,
+                     const wire::EndQuorumEpochResponse& response);
+    void on_response(sim::Fiber& fiber, BrokerId from, const wire::FetchRequest& question,
+                     const wire::FetchResponse& response);
+    void on_response(sim::Fiber& fiber, BrokerId from, const wire::FetchSnapshotRequest& question,
+                     const wire::FetchSnapshotResponse& response);
     /// Each returns true if the fetch was successful.
-    bool take_records(sim::Fiber& fiber, const wire::FetchResponse::Response::Partition& answer);
+    bool take_records(sim::Fiber& fiber, const wire::FetchResponse::Response::Partition& response);
     bool truncate(sim::Fiber& fiber, const LogPosition& diverging);
     bool begin_download(sim::Fiber& fiber, const LogPosition& id);
     bool take_snapshot_part(sim::Fiber& fiber,
-                            const wire::FetchSnapshotResponse::Topic::Partition& answer);
+                            const wire::FetchSnapshotResponse::Topic::Partition& response);
     bool finish_download(sim::Fiber& fiber);
     void fetched(sim::Fiber& fiber);
     /// Fails the node if the disk failed. Invalid data of other nodes is rejected without that.
@@ -176,8 +177,8 @@ private:
 
     log::LogDirectory& directory_;
     const RaftOptions options_;
-    const Membership node_;
-    const Requester asker_;
+    const RaftIdentity node_;
+    const RaftSender asker_;
     std::unique_ptr<MetadataLog> log_;
     QuorumStateFile file_;
     ListenerFeed feed_;

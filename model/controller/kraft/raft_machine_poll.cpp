@@ -88,7 +88,7 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Candidate& candid
     return is_stopping() ? votes : std::min(votes, candidate.election_deadline);
 }
 
-MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Leader& leader) {
+MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const LeaderRole& leader) {
     const MonotonicInstant now = fiber.now();
     if (is_stopping()) {
         resign(fiber, KraftReason::kShutDown);
@@ -112,7 +112,7 @@ void RaftMachine::resign(sim::Fiber& fiber, KraftReason reason) {
     become(fiber, to_resigned(node_, state_, fresh_deadlines(fiber)), reason);
 }
 
-MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Follower& follower) {
+MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const FollowerRole& follower) {
     const bool timed_out = fiber.now() >= follower.fetch_deadline;
     if (node_.is_voter() && timed_out && !is_stopping()) {
         become(fiber, to_prospective(node_, state_, fresh_deadlines(fiber)),
@@ -155,7 +155,8 @@ MonotonicInstant RaftMachine::send_votes(sim::Fiber& fiber, const VoteTally& tal
     return due;
 }
 
-MonotonicInstant RaftMachine::send_begin_quorum_epochs(sim::Fiber& fiber, const Leader& leader) {
+MonotonicInstant RaftMachine::send_begin_quorum_epochs(sim::Fiber& fiber,
+                                                       const LeaderRole& leader) {
     const sim::Duration interval = options_.times.fetch_timeout / 2;
     MonotonicInstant due = MonotonicInstant::never();
     for (const auto& [id, progress] : leader.progress.voters()) {
@@ -170,7 +171,7 @@ MonotonicInstant RaftMachine::send_begin_quorum_epochs(sim::Fiber& fiber, const 
             continue;
         }
         peers_.send(id, begin_quorum_epoch_request(asker_, progress.key, state_.epoch()));
-        std::get<Leader>(state_.role).progress.sent_begin_quorum_epoch(id, fiber.now());
+        std::get<LeaderRole>(state_.role).progress.sent_begin_quorum_epoch(id, fiber.now());
         due = std::min(due, fiber.now() + interval);
     }
     return due;
@@ -226,7 +227,7 @@ MonotonicInstant RaftMachine::append_batches(sim::Fiber& fiber) {
     }
     // Counts its own end before the flush. The fetches that could commit these records are answered
     // by this fiber, after the flush.
-    Leader& leader = std::get<Leader>(state_.role);
+    LeaderRole& leader = std::get<LeaderRole>(state_.role);
     const bool advanced = leader.progress.update_local_end(log_->end());
     note_progress(node_.self, log_->end());
     if (advanced) leader_advanced(leader);
@@ -239,7 +240,7 @@ MonotonicInstant RaftMachine::append_batches(sim::Fiber& fiber) {
 
 void RaftMachine::feed_listener(sim::Fiber& fiber) {
     if (failed_) return;
-    const auto* leader = std::get_if<Leader>(&state_.role);
+    const auto* leader = std::get_if<LeaderRole>(&state_.role);
     const ListenerFeed::Context context{.incarnation = incarnation(),
                                         .node = node_.self.id,
                                         .role = state_.role_name(),
@@ -279,13 +280,13 @@ void RaftMachine::note_progress(const ReplicaKey& replica, Offset end) {
                         .subjects = {records_subject(incarnation(), Offset(0), end)}});
 }
 
-void RaftMachine::leader_advanced(Leader& leader) {
+void RaftMachine::leader_advanced(LeaderRole& leader) {
     set_high_watermark(*leader.progress.high_watermark(), /*as_leader=*/true);
     progress_.notify_all();
 }
 
-void RaftMachine::learn_high_watermark(Offset told) {
-    const Offset within = std::min(told, log_->end());
+void RaftMachine::learn_high_watermark(Offset reported) {
+    const Offset within = std::min(reported, log_->end());
     if (!high_watermark_ || within > *high_watermark_) {
         set_high_watermark(within, /*as_leader=*/false);
     }

@@ -81,17 +81,17 @@ void RaftMachine::emit_vote(const wire::VoteRequest::Topic::Partition& partition
                             ErrorCode error) const {
     const LogPosition own = log_->end_and_epoch();
     incarnation().emit(
-        KraftVoteAnswered{.node = node_.self.id.value(),
-                          .candidate = partition.replica_id,
-                          .pre_vote = partition.pre_vote,
-                          .granted = granted,
-                          .error = static_cast<std::int32_t>(error),
-                          .epoch = partition.replica_epoch,
-                          .own_epoch = state_.epoch().value(),
-                          .candidate_last_epoch = partition.last_offset_epoch,
-                          .candidate_log_end = partition.last_offset,
-                          .own_last_epoch = own.epoch.value(),
-                          .own_log_end = own.offset.value()},
+        KraftVoteDecided{.node = node_.self.id.value(),
+                         .candidate = partition.replica_id,
+                         .pre_vote = partition.pre_vote,
+                         .granted = granted,
+                         .error = static_cast<std::int32_t>(error),
+                         .epoch = partition.replica_epoch,
+                         .own_epoch = state_.epoch().value(),
+                         .candidate_last_epoch = partition.last_offset_epoch,
+                         .candidate_log_end = partition.last_offset,
+                         .own_last_epoch = own.epoch.value(),
+                         .own_log_end = own.offset.value()},
         {.changed = granted && !partition.pre_vote ? sim::Changed::kYes : sim::Changed::kNo,
          .subjects = {epoch_subject(incarnation(), LeaderEpoch(partition.replica_epoch))}});
 }
@@ -106,7 +106,7 @@ wire::BeginQuorumEpochResponse RaftMachine::handle(sim::Fiber& fiber,
     }
     const auto* partition = only_partition(request);
     if (!partition) return top_level_error<Response>(ErrorCode::kInvalidRequest);
-    const ErrorCode error = refusal_of_leader_request(partition->leader_epoch);
+    const ErrorCode error = rejection_of_leader_request(partition->leader_epoch);
     if (error != ErrorCode::kNone) return begin_quorum_epoch_response(standing(error));
     const LeaderAndEpoch leader{.epoch = LeaderEpoch(partition->leader_epoch),
                                 .leader = id_or_none(partition->leader_id)};
@@ -129,7 +129,7 @@ wire::EndQuorumEpochResponse RaftMachine::handle(sim::Fiber& fiber,
     }
     const auto* partition = only_partition(request);
     if (!partition) return top_level_error<Response>(ErrorCode::kInvalidRequest);
-    const ErrorCode error = refusal_of_leader_request(partition->leader_epoch);
+    const ErrorCode error = rejection_of_leader_request(partition->leader_epoch);
     if (error != ErrorCode::kNone) return end_quorum_epoch_response(standing(error));
     const LeaderAndEpoch leader{.epoch = LeaderEpoch(partition->leader_epoch),
                                 .leader = id_or_none(partition->leader_id)};
@@ -139,7 +139,7 @@ wire::EndQuorumEpochResponse RaftMachine::handle(sim::Fiber& fiber,
 
     maybe_transition(fiber, leader);
     if (failed_) return top_level_error<Response>(ErrorCode::kBrokerNotAvailable);
-    if (auto* follower = std::get_if<Follower>(&state_.role)) {
+    if (auto* follower = std::get_if<FollowerRole>(&state_.role)) {
         std::vector<ReplicaKey> successors;
         for (const auto& candidate : partition->preferred_candidates) {
             successors.push_back(
@@ -153,7 +153,7 @@ wire::EndQuorumEpochResponse RaftMachine::handle(sim::Fiber& fiber,
 }
 
 /// Returns the error for a request that claims to come from the leader of that epoch.
-ErrorCode RaftMachine::refusal_of_leader_request(std::int32_t epoch) const {
+ErrorCode RaftMachine::rejection_of_leader_request(std::int32_t epoch) const {
     if (epoch < 0) return ErrorCode::kInvalidRequest;
     if (LeaderEpoch(epoch) < state_.epoch()) return ErrorCode::kFencedLeaderEpoch;
     return ErrorCode::kNone;
@@ -167,7 +167,7 @@ namespace {
 ErrorCode check_leadership(const EpochState& state, std::int32_t epoch, bool stopping) {
     if (LeaderEpoch(epoch) < state.epoch()) return ErrorCode::kFencedLeaderEpoch;
     if (LeaderEpoch(epoch) > state.epoch()) return ErrorCode::kUnknownLeaderEpoch;
-    if (!std::holds_alternative<Leader>(state.role)) return ErrorCode::kNotLeaderOrFollower;
+    if (!std::holds_alternative<LeaderRole>(state.role)) return ErrorCode::kNotLeaderOrFollower;
     if (stopping) return ErrorCode::kBrokerNotAvailable;
     return ErrorCode::kNone;
 }
@@ -198,8 +198,8 @@ wire::FetchResponse RaftMachine::handle(sim::Fiber& fiber, const wire::FetchRequ
 
 void RaftMachine::respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& request,
                                    const wire::FetchRequest::Topic::Partition& from,
-                                   wire::FetchResponse::Response::Partition& answer) {
-    Leader& leader = std::get<Leader>(state_.role);
+                                   wire::FetchResponse::Response::Partition& response) {
+    LeaderRole& leader = std::get<LeaderRole>(state_.role);
     const auto replica = fetching_replica(request, from.replica_directory_id);
     const Offset offset(from.fetch_offset);
     if (replica) leader.progress.note_fetch(replica->id, fiber.now());
@@ -210,11 +210,11 @@ void RaftMachine::respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& 
             ? OffsetValidity(NeedsSnapshot{*latest})  // Less to send than the log before it.
             : log_->validate(offset, LeaderEpoch(from.last_fetched_epoch));
     if (const auto* diverging = std::get_if<DivergingOffset>(&validity)) {
-        answer.diverging_epoch = {.epoch = diverging->end.epoch.value(),
-                                  .end_offset = diverging->end.offset.value()};
+        response.diverging_epoch = {.epoch = diverging->end.epoch.value(),
+                                    .end_offset = diverging->end.offset.value()};
     } else if (const auto* needs = std::get_if<NeedsSnapshot>(&validity)) {
-        answer.snapshot_id = {.end_offset = needs->id.offset.value(),
-                              .epoch = needs->id.epoch.value()};
+        response.snapshot_id = {.end_offset = needs->id.offset.value(),
+                                .epoch = needs->id.epoch.value()};
     } else {
         if (replica && leader.progress.end_of(replica->id) != offset) {
             note_progress(*replica, offset);
@@ -225,10 +225,10 @@ void RaftMachine::respond_to_fetch(sim::Fiber& fiber, const wire::FetchRequest& 
         const std::int32_t most = std::min(request.max_bytes, options_.batch_bytes_max);
         auto records = log_->read(fiber, offset, most);
         if (!records) return fail("cannot read the metadata log");
-        answer.records = std::move(*records);
+        response.records = std::move(*records);
     }
     const auto& high_watermark = leader.progress.high_watermark();
-    answer.high_watermark = high_watermark ? high_watermark->value() : -1;
+    response.high_watermark = high_watermark ? high_watermark->value() : -1;
 }
 
 // --- FetchSnapshot.
@@ -257,30 +257,30 @@ wire::FetchSnapshotResponse RaftMachine::handle(sim::Fiber& fiber,
 void RaftMachine::respond_to_fetch_snapshot(
     sim::Fiber& fiber, const wire::FetchSnapshotRequest& request,
     const wire::FetchSnapshotRequest::Topic::Partition& from,
-    wire::FetchSnapshotResponse::Topic::Partition& answer) {
+    wire::FetchSnapshotResponse::Topic::Partition& response) {
     const LogPosition id{.epoch = LeaderEpoch(from.snapshot_id.epoch),
                          .offset = Offset(from.snapshot_id.end_offset)};
     const auto found = log_->snapshots().sizes().find(id);
     if (found == log_->snapshots().sizes().end()) {
-        answer.error_code = ErrorCode::kSnapshotNotFound;
+        response.error_code = ErrorCode::kSnapshotNotFound;
         return;
     }
     const std::int64_t size = found->second;
     if (from.position < 0 || from.position >= size) {
-        answer.error_code = ErrorCode::kPositionOutOfRange;
+        response.error_code = ErrorCode::kPositionOutOfRange;
         return;
     }
     if (request.replica_id >= 0) {
-        std::get<Leader>(state_.role)
+        std::get<LeaderRole>(state_.role)
             .progress.note_fetch(BrokerId(request.replica_id), fiber.now());
     }
     const std::int64_t most = std::min(request.max_bytes, options_.batch_bytes_max);
     auto part =
         log_->snapshots().read_part(fiber, id, from.position, std::max<std::int64_t>(most, 1));
     if (!part) return fail("cannot read a snapshot");
-    answer.size = size;
-    answer.position = from.position;
-    answer.unaligned_records = std::move(*part);
+    response.size = size;
+    response.position = from.position;
+    response.unaligned_records = std::move(*part);
 }
 
 // --- DescribeQuorum.
@@ -288,16 +288,16 @@ void RaftMachine::respond_to_fetch_snapshot(
 namespace {
 
 /// Returns that error for each partition of the request.
-wire::DescribeQuorumResponse refuse_description(const wire::DescribeQuorumRequest& request,
+wire::DescribeQuorumResponse reject_description(const wire::DescribeQuorumRequest& request,
                                                 ErrorCode error) {
     wire::DescribeQuorumResponse response;
     for (const auto& asked : request.topics) {
         auto& topic = response.topics.emplace_back();
         topic.topic_name = asked.topic_name;
         for (const auto& partition : asked.partitions) {
-            auto& answer = topic.partitions.emplace_back();
-            answer.partition_index = partition.partition_index;
-            answer.error_code = error;
+            auto& reply = topic.partitions.emplace_back();
+            reply.partition_index = partition.partition_index;
+            reply.error_code = error;
         }
     }
     return response;
@@ -307,15 +307,15 @@ wire::DescribeQuorumResponse refuse_description(const wire::DescribeQuorumReques
 
 wire::DescribeQuorumResponse RaftMachine::handle(sim::Fiber& fiber,
                                                  const wire::DescribeQuorumRequest& request) {
-    const auto* leader = std::get_if<Leader>(&state_.role);
+    const auto* leader = std::get_if<LeaderRole>(&state_.role);
     if (!only_partition(request)) {
-        return refuse_description(request, ErrorCode::kUnknownTopicOrPartition);
+        return reject_description(request, ErrorCode::kUnknownTopicOrPartition);
     }
-    if (!leader) return refuse_description(request, ErrorCode::kNotLeaderOrFollower);
+    if (!leader) return reject_description(request, ErrorCode::kNotLeaderOrFollower);
     wire::DescribeQuorumResponse response;
     auto& topic = response.topics.emplace_back();
     topic.topic_name = kMetadataTopic;
-    auto& answer = topic.partitions.emplace_back();
+    auto& reply = topic.partitions.emplace_back();
 
     const auto wall_ms = [&](const std::optional<sim::MonotonicInstant>& instant) {
         if (!instant) return std::int64_t{-1};
@@ -332,14 +332,14 @@ wire::DescribeQuorumResponse RaftMachine::handle(sim::Fiber& fiber,
             wall_ms(is_self ? fiber.now() : progress.last_caught_up);
     };
     const auto& high_watermark = leader->progress.high_watermark();
-    answer.leader_id = node_.self.id.value();
-    answer.leader_epoch = state_.epoch().value();
-    answer.high_watermark = high_watermark ? high_watermark->value() : -1;
+    reply.leader_id = node_.self.id.value();
+    reply.leader_epoch = state_.epoch().value();
+    reply.high_watermark = high_watermark ? high_watermark->value() : -1;
     for (const auto& [id, progress] : leader->progress.voters()) {
-        describe(answer.current_voters.emplace_back(), progress);
+        describe(reply.current_voters.emplace_back(), progress);
     }
     for (const ReplicaProgress& progress : leader->progress.observers(fiber.now())) {
-        describe(answer.observers.emplace_back(), progress);
+        describe(reply.observers.emplace_back(), progress);
     }
     return response;
 }

@@ -12,16 +12,16 @@ namespace assize::model::kraft {
 using wire::ErrorCode;
 
 void RaftMachine::on_exchange(sim::Fiber& fiber, const Exchange& exchange) {
-    if (failed_ || !exchange.answer) return;
+    if (failed_ || !exchange.response) return;
     const auto try_pair = [&](const auto& question) {
         using Response = typename std::decay_t<decltype(question)>::Response;
-        const auto* answer = std::get_if<Response>(&*exchange.answer);
-        if (answer) on_answer(fiber, exchange.with, question, *answer);
+        const auto* response = std::get_if<Response>(&*exchange.response);
+        if (response) on_response(fiber, exchange.with, question, *response);
     };
     std::visit(try_pair, exchange.question);
 }
 
-bool RaftMachine::is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing) {
+bool RaftMachine::is_useful(sim::Fiber& fiber, BrokerId from, const QuorumStatus& standing) {
     const bool stale = standing.leader.epoch < state_.epoch();
     if (stale || standing.error == ErrorCode::kUnknownLeaderEpoch ||
         !is_consistent(standing.leader)) {
@@ -35,27 +35,27 @@ bool RaftMachine::is_of_use(sim::Fiber& fiber, BrokerId from, const QuorumStatus
     const bool changed = state_.role_name() != role || state_.epoch() != epoch;
     if (failed_) return false;
     if (standing.error != ErrorCode::kNone && !changed) peers_.back_off(from, fiber.now());
-    const bool refused = standing.error == ErrorCode::kFencedLeaderEpoch ||
-                         standing.error == ErrorCode::kNotLeaderOrFollower ||
-                         standing.error == ErrorCode::kBrokerNotAvailable ||
-                         standing.error == ErrorCode::kInvalidRequest ||
-                         standing.error == ErrorCode::kInconsistentClusterId;
-    return !refused && !(changed && epoch != state_.epoch());
+    const bool rejected = standing.error == ErrorCode::kFencedLeaderEpoch ||
+                          standing.error == ErrorCode::kNotLeaderOrFollower ||
+                          standing.error == ErrorCode::kBrokerNotAvailable ||
+                          standing.error == ErrorCode::kInvalidRequest ||
+                          standing.error == ErrorCode::kInconsistentClusterId;
+    return !rejected && !(changed && epoch != state_.epoch());
 }
 
 // --- Vote.
 
-void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRequest& question,
-                            const wire::VoteResponse& answer) {
+void RaftMachine::on_response(sim::Fiber& fiber, BrokerId from, const wire::VoteRequest& question,
+                              const wire::VoteResponse& response) {
     const auto* asked = only_partition(question);
-    const auto* answered = only_partition(answer);
-    if (!answered) return peers_.back_off(from, fiber.now());
+    const auto* responded = only_partition(response);
+    if (!responded) return peers_.back_off(from, fiber.now());
     const bool pre_vote = asked->pre_vote;
     // A voter in an older epoch can grant a pre-vote, so an older epoch does not mean a stale
     // response.
-    const bool older_voter = pre_vote && answered->error_code == ErrorCode::kNone &&
-                             LeaderEpoch(answered->leader_epoch) < state_.epoch();
-    if (!older_voter && !is_of_use(fiber, from, standing_of(*answered))) return;
+    const bool older_voter = pre_vote && responded->error_code == ErrorCode::kNone &&
+                             LeaderEpoch(responded->leader_epoch) < state_.epoch();
+    if (!older_voter && !is_useful(fiber, from, standing_of(*responded))) return;
     if (LeaderEpoch(asked->replica_epoch) != state_.epoch()) return;
 
     VoteTally* tally = nullptr;
@@ -65,13 +65,13 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRe
     if (auto* candidate = std::get_if<Candidate>(&state_.role); candidate && !pre_vote) {
         tally = &candidate->tally;
     }
-    if (!tally || answered->error_code != ErrorCode::kNone) return;
-    if (!tally->record(from, answered->vote_granted)) return;
+    if (!tally || responded->error_code != ErrorCode::kNone) return;
+    if (!tally->record(from, responded->vote_granted)) return;
     incarnation().emit(KraftVoteCounted{.node = node_.self.id.value(),
                                         .voter = from.value(),
                                         .epoch = state_.epoch().value(),
                                         .pre_vote = pre_vote,
-                                        .granted = answered->vote_granted},
+                                        .granted = responded->vote_granted},
                        {.changed = sim::Changed::kYes,
                         .subjects = {epoch_subject(incarnation(), state_.epoch())}});
     // A candidate that has lost waits for the end of its election.
@@ -80,52 +80,53 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::VoteRe
 
 // --- BeginQuorumEpoch and EndQuorumEpoch.
 
-void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::BeginQuorumEpochRequest&,
-                            const wire::BeginQuorumEpochResponse& answer) {
-    const auto* answered = only_partition(answer);
-    if (!answered) return peers_.back_off(from, fiber.now());
-    is_of_use(fiber, from, standing_of(*answered));
+void RaftMachine::on_response(sim::Fiber& fiber, BrokerId from,
+                              const wire::BeginQuorumEpochRequest&,
+                              const wire::BeginQuorumEpochResponse& response) {
+    const auto* responded = only_partition(response);
+    if (!responded) return peers_.back_off(from, fiber.now());
+    is_useful(fiber, from, standing_of(*responded));
 }
 
-void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from,
-                            const wire::EndQuorumEpochRequest& question,
-                            const wire::EndQuorumEpochResponse& answer) {
+void RaftMachine::on_response(sim::Fiber& fiber, BrokerId from,
+                              const wire::EndQuorumEpochRequest& question,
+                              const wire::EndQuorumEpochResponse& response) {
     const auto* asked = only_partition(question);
-    const auto* answered = only_partition(answer);
-    if (!answered) return peers_.back_off(from, fiber.now());
-    if (!is_of_use(fiber, from, standing_of(*answered))) return;
+    const auto* responded = only_partition(response);
+    if (!responded) return peers_.back_off(from, fiber.now());
+    if (!is_useful(fiber, from, standing_of(*responded))) return;
     if (LeaderEpoch(asked->leader_epoch) != state_.epoch()) return;
     auto* resigned = std::get_if<Resigned>(&state_.role);
-    if (resigned && answered->error_code == ErrorCode::kNone) resigned->unacknowledged.erase(from);
+    if (resigned && responded->error_code == ErrorCode::kNone) resigned->unacknowledged.erase(from);
 }
 
 // --- Fetch.
 
-void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::FetchRequest& question,
-                            const wire::FetchResponse& answer) {
+void RaftMachine::on_response(sim::Fiber& fiber, BrokerId from, const wire::FetchRequest& question,
+                              const wire::FetchResponse& response) {
     const auto* asked = only_partition(question);
-    const auto* answered = only_partition(answer);
-    if (!answered) return peers_.back_off(from, fiber.now());
-    if (!is_of_use(fiber, from, fetch_standing_of(*answered))) return;
+    const auto* responded = only_partition(response);
+    if (!responded) return peers_.back_off(from, fiber.now());
+    if (!is_useful(fiber, from, fetch_standing_of(*responded))) return;
     // It may follow another leader now, or another response may have brought the records.
-    const bool follows = std::holds_alternative<Follower>(state_.role) &&
+    const bool follows = std::holds_alternative<FollowerRole>(state_.role) &&
                          state_.election.leader == from &&
                          LeaderEpoch(asked->current_leader_epoch) == state_.epoch();
     const bool as_asked = Offset(asked->fetch_offset) == log_->end() &&
                           LeaderEpoch(asked->last_fetched_epoch) == log_->last_epoch();
-    if (!follows || !as_asked || answered->error_code != ErrorCode::kNone) return;
+    if (!follows || !as_asked || responded->error_code != ErrorCode::kNone) return;
 
     bool success = false;
-    if (answered->diverging_epoch.epoch >= 0) {
-        success = answered->diverging_epoch.end_offset >= 0 &&
-                  truncate(fiber, {.epoch = LeaderEpoch(answered->diverging_epoch.epoch),
-                                   .offset = Offset(answered->diverging_epoch.end_offset)});
-    } else if (answered->snapshot_id.epoch >= 0) {
-        success = answered->snapshot_id.end_offset >= 0 &&
-                  begin_download(fiber, {.epoch = LeaderEpoch(answered->snapshot_id.epoch),
-                                         .offset = Offset(answered->snapshot_id.end_offset)});
+    if (responded->diverging_epoch.epoch >= 0) {
+        success = responded->diverging_epoch.end_offset >= 0 &&
+                  truncate(fiber, {.epoch = LeaderEpoch(responded->diverging_epoch.epoch),
+                                   .offset = Offset(responded->diverging_epoch.end_offset)});
+    } else if (responded->snapshot_id.epoch >= 0) {
+        success = responded->snapshot_id.end_offset >= 0 &&
+                  begin_download(fiber, {.epoch = LeaderEpoch(responded->snapshot_id.epoch),
+                                         .offset = Offset(responded->snapshot_id.end_offset)});
     } else {
-        success = take_records(fiber, *answered);
+        success = take_records(fiber, *responded);
     }
     if (failed_) return;
     if (success) {
@@ -136,13 +137,13 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from, const wire::FetchR
 }
 
 bool RaftMachine::take_records(sim::Fiber& fiber,
-                               const wire::FetchResponse::Response::Partition& answer) {
-    if (answer.records && !answer.records->empty()) {
-        for (const wire::RecordBatchView batch : wire::BatchRange(answer.records->span())) {
+                               const wire::FetchResponse::Response::Partition& response) {
+    if (response.records && !response.records->empty()) {
+        for (const wire::RecordBatchView batch : wire::BatchRange(response.records->span())) {
             const auto epoch = batch.leader_epoch();
             if (!epoch || *epoch > state_.epoch() || *epoch < log_->last_epoch()) return false;
         }
-        const auto appended = log_->append_as_follower(fiber, answer.records->span());
+        const auto appended = log_->append_as_follower(fiber, response.records->span());
         if (!appended) return survives(appended.error(), "cannot append to the metadata log");
         // The next fetch of a voter acknowledges all earlier records: they have to be durable.
         if (node_.is_voter()) {
@@ -150,7 +151,7 @@ bool RaftMachine::take_records(sim::Fiber& fiber,
             if (!flushed) return survives(flushed.error(), "cannot flush the metadata log");
         }
     }
-    if (answer.high_watermark >= 0) learn_high_watermark(Offset(answer.high_watermark));
+    if (response.high_watermark >= 0) learn_high_watermark(Offset(response.high_watermark));
     return true;
 }
 
@@ -166,7 +167,7 @@ bool RaftMachine::truncate(sim::Fiber& fiber, const LogPosition& diverging) {
 }
 
 void RaftMachine::fetched(sim::Fiber& fiber) {
-    auto* follower = std::get_if<Follower>(&state_.role);
+    auto* follower = std::get_if<FollowerRole>(&state_.role);
     if (!follower) return;
     follower->fetch_deadline = fiber.now() + options_.times.fetch_timeout;
     follower->has_fetched = true;
@@ -187,14 +188,14 @@ bool RaftMachine::begin_download(sim::Fiber& fiber, const LogPosition& id) {
     return true;
 }
 
-void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from,
-                            const wire::FetchSnapshotRequest& question,
-                            const wire::FetchSnapshotResponse& answer) {
+void RaftMachine::on_response(sim::Fiber& fiber, BrokerId from,
+                              const wire::FetchSnapshotRequest& question,
+                              const wire::FetchSnapshotResponse& response) {
     const auto* asked = only_partition(question);
-    const auto* answered = only_partition(answer);
-    if (!answered) return peers_.back_off(from, fiber.now());
-    if (!is_of_use(fiber, from, fetch_standing_of(*answered))) return;
-    const bool follows = std::holds_alternative<Follower>(state_.role) &&
+    const auto* responded = only_partition(response);
+    if (!responded) return peers_.back_off(from, fiber.now());
+    if (!is_useful(fiber, from, fetch_standing_of(*responded))) return;
+    const bool follows = std::holds_alternative<FollowerRole>(state_.role) &&
                          state_.election.leader == from &&
                          LeaderEpoch(asked->current_leader_epoch) == state_.epoch();
     const bool as_asked = download_ && asked->position == download_->size() &&
@@ -202,11 +203,11 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from,
                           asked->snapshot_id.epoch == download_->id().epoch.value();
     if (!follows || !as_asked) return;
 
-    if (answered->error_code != ErrorCode::kNone) {
+    if (responded->error_code != ErrorCode::kNone) {
         download_.reset();  // Deleted by the leader: the next fetch returns the snapshot to use.
         return;
     }
-    const bool success = take_snapshot_part(fiber, *answered);
+    const bool success = take_snapshot_part(fiber, *responded);
     if (failed_) return;
     if (success) {
         fetched(fiber);
@@ -216,15 +217,15 @@ void RaftMachine::on_answer(sim::Fiber& fiber, BrokerId from,
     }
 }
 
-bool RaftMachine::take_snapshot_part(sim::Fiber& fiber,
-                                     const wire::FetchSnapshotResponse::Topic::Partition& answer) {
-    const auto part = answer.unaligned_records.span();
-    const bool fits = answer.position == download_->size() && !part.empty() &&
-                      download_->size() + static_cast<std::int64_t>(part.size()) <= answer.size;
+bool RaftMachine::take_snapshot_part(
+    sim::Fiber& fiber, const wire::FetchSnapshotResponse::Topic::Partition& response) {
+    const auto part = response.unaligned_records.span();
+    const bool fits = response.position == download_->size() && !part.empty() &&
+                      download_->size() + static_cast<std::int64_t>(part.size()) <= response.size;
     if (!fits) return false;
     const auto appended = log_->snapshots().append(fiber, *download_, part);
     if (!appended) return survives(appended.error(), "cannot write a snapshot");
-    return download_->size() < answer.size || finish_download(fiber);
+    return download_->size() < response.size || finish_download(fiber);
 }
 
 bool RaftMachine::finish_download(sim::Fiber& fiber) {

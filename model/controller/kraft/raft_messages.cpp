@@ -74,7 +74,7 @@ std::optional<ReplicaKey> fetching_replica(const wire::FetchRequest& request,
     return replica_key(id, directory_id);
 }
 
-wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter,
+wire::VoteRequest vote_request(const RaftSender& requester, const ReplicaKey& voter,
                                LeaderEpoch epoch, const LogPosition& own_log, VoteKind kind) {
     auto request = about_log<wire::VoteRequest>({.partition_index = 0,
                                                  .replica_epoch = epoch.value(),
@@ -89,7 +89,7 @@ wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& vot
     return request;
 }
 
-wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& requester,
+wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const RaftSender& requester,
                                                          const ReplicaKey& voter,
                                                          LeaderEpoch epoch) {
     auto request = about_log<wire::BeginQuorumEpochRequest>({.partition_index = 0,
@@ -101,7 +101,7 @@ wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& reques
     return request;
 }
 
-wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester, LeaderEpoch epoch,
+wire::EndQuorumEpochRequest end_quorum_epoch_request(const RaftSender& requester, LeaderEpoch epoch,
                                                      const std::vector<ReplicaKey>& successors) {
     wire::EndQuorumEpochRequest::Topic::Partition partition{.leader_id = requester.self.id.value(),
                                                             .leader_epoch = epoch.value()};
@@ -115,7 +115,7 @@ wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester,
     return request;
 }
 
-wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& from) {
+wire::FetchRequest fetch_request(const RaftSender& requester, const FetchFrom& from) {
     wire::FetchRequest::Topic::Partition partition;
     partition.current_leader_epoch = from.current_epoch.value();
     partition.fetch_offset = from.own_log.offset.value();
@@ -136,7 +136,7 @@ wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& fr
     return request;
 }
 
-wire::FetchSnapshotRequest fetch_snapshot_request(const Requester& requester,
+wire::FetchSnapshotRequest fetch_snapshot_request(const RaftSender& requester,
                                                   const FetchSnapshotFrom& from) {
     wire::FetchSnapshotRequest request;
     request.cluster_id = requester.cluster_id;

@@ -54,17 +54,17 @@ std::optional<ReplicaKey> fetching_replica(const wire::FetchRequest& request,
                                            const Uuid& directory_id);
 
 /// The sender of a request.
-struct Requester {
+struct RaftSender {
     std::string cluster_id;
     ReplicaKey self;
 };
 
-wire::VoteRequest vote_request(const Requester& requester, const ReplicaKey& voter,
+wire::VoteRequest vote_request(const RaftSender& requester, const ReplicaKey& voter,
                                LeaderEpoch epoch, const LogPosition& own_log, VoteKind kind);
-wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const Requester& requester,
+wire::BeginQuorumEpochRequest begin_quorum_epoch_request(const RaftSender& requester,
                                                          const ReplicaKey& voter,
                                                          LeaderEpoch epoch);
-wire::EndQuorumEpochRequest end_quorum_epoch_request(const Requester& requester, LeaderEpoch epoch,
+wire::EndQuorumEpochRequest end_quorum_epoch_request(const RaftSender& requester, LeaderEpoch epoch,
                                                      const std::vector<ReplicaKey>& successors);
 struct FetchFrom {
     LeaderEpoch current_epoch;
@@ -73,14 +73,14 @@ struct FetchFrom {
     sim::Duration wait_max;
     std::int32_t bytes_max;
 };
-wire::FetchRequest fetch_request(const Requester& requester, const FetchFrom& from);
+wire::FetchRequest fetch_request(const RaftSender& requester, const FetchFrom& from);
 struct FetchSnapshotFrom {
     LeaderEpoch current_epoch;
     LogPosition id;
     std::int64_t position;
     std::int32_t bytes_max;
 };
-wire::FetchSnapshotRequest fetch_snapshot_request(const Requester& requester,
+wire::FetchSnapshotRequest fetch_snapshot_request(const RaftSender& requester,
                                                   const FetchSnapshotFrom& from);
 
 /// Fields that most responses have: the sender's state.

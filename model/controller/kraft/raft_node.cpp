@@ -17,11 +17,11 @@ namespace {
 /// Returns true if the response contains nothing new for the sender, so the fetch can wait.
 bool is_empty_fetch(const wire::FetchRequest& request, const wire::FetchResponse& response) {
     const auto* from = only_partition(request);
-    const auto* answer = only_partition(response);
-    if (!from || !answer || response.error_code != ErrorCode::kNone) return false;
-    return answer->error_code == ErrorCode::kNone && answer->diverging_epoch.epoch < 0 &&
-           answer->snapshot_id.epoch < 0 && (!answer->records || answer->records->empty()) &&
-           answer->high_watermark <= from->high_watermark;
+    const auto* reply = only_partition(response);
+    if (!from || !reply || response.error_code != ErrorCode::kNone) return false;
+    return reply->error_code == ErrorCode::kNone && reply->diverging_epoch.epoch < 0 &&
+           reply->snapshot_id.epoch < 0 && (!reply->records || reply->records->empty()) &&
+           reply->high_watermark <= from->high_watermark;
 }
 
 }  // namespace
@@ -41,8 +41,8 @@ RaftNode::~RaftNode() = default;
 
 RaftNode::End RaftNode::run(sim::Fiber& fiber, Transport& transport) {
     running_ = true;
-    const auto deliver = [this](Exchange answered) {
-        inbox_.emplace_back([this, exchange = std::move(answered)](sim::Fiber& by) {
+    const auto deliver = [this](Exchange responded) {
+        inbox_.emplace_back([this, exchange = std::move(responded)](sim::Fiber& by) {
             machine_->on_exchange(by, exchange);
         });
         wake_.notify_all();
@@ -77,10 +77,10 @@ void RaftNode::step(sim::Fiber& fiber) {
 
 // --- Functions for the state machine.
 
-sim::Result<AppendedAt, AppendError> RaftNode::append(LeaderEpoch epoch,
-                                                      std::vector<wire::Bytes> records,
-                                                      Atomicity atomicity) {
-    if (!running_) return sim::Failure(AppendError::kNotLeader);
+sim::Result<AppendedAt, RaftAppendError> RaftNode::append(LeaderEpoch epoch,
+                                                          std::vector<wire::Bytes> records,
+                                                          Atomicity atomicity) {
+    if (!running_) return sim::Failure(RaftAppendError::kNotLeader);
     const auto appended = machine_->append(epoch, records, atomicity);
     if (appended) wake_.notify_all();
     return appended;
@@ -171,7 +171,7 @@ wire::FetchResponse RaftNode::handle(sim::Fiber& fiber, const wire::FetchRequest
 bool RaftNode::needs_early_heartbeat(const wire::FetchRequest& request) const {
     const auto* from = only_partition(request);
     const auto& state = machine_->state();
-    const bool leads = std::holds_alternative<Leader>(state.role) &&
+    const bool leads = std::holds_alternative<LeaderRole>(state.role) &&
                        state.epoch() == LeaderEpoch(from->current_leader_epoch);
     if (!leads || machine_->log().end() > Offset(from->fetch_offset)) return true;
     const auto high_watermark = machine_->leader_high_watermark();

@@ -69,8 +69,9 @@ public:
     /// are committed when on_commit() receives them. If the leader changes before that, they may be
     /// committed or lost.
     /// Requires: at least one record.
-    sim::Result<AppendedAt, AppendError> append(LeaderEpoch epoch, std::vector<wire::Bytes> records,
-                                                Atomicity atomicity);
+    sim::Result<AppendedAt, RaftAppendError> append(LeaderEpoch epoch,
+                                                    std::vector<wire::Bytes> records,
+                                                    Atomicity atomicity);
     /// Resigns, if this node is the leader of that epoch.
     void resign(LeaderEpoch epoch);
     /// Ends run(). A leader informs the voters first, and stays until one of them is elected or

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "model/controller/kraft/subjects.h"
-#include "model/facts/kraft.h"
+#include "model/events/kraft.h"
 #include "model/wire/control_batch.h"
 #include "model/wire/messages/snapshot_footer_record.h"
 #include "model/wire/messages/snapshot_header_record.h"

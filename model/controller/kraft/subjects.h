@@ -15,13 +15,13 @@ inline TopicPartition metadata_partition() {
     return {.topic = kMetadataTopic, .partition = 0};
 }
 
-// Subjects of facts about the quorum.
+// Subjects of events about the quorum.
 
 sim::Subject epoch_subject(const sim::Incarnation& incarnation, LeaderEpoch epoch);
 /// Returns the subject for the records [begin, end).
 sim::Subject records_subject(const sim::Incarnation& incarnation, Offset begin, Offset end);
 
-/// Returns the id of a node for facts, if there is one.
+/// Returns the id of a node for events, if there is one.
 inline std::optional<std::int32_t> number_of(const std::optional<BrokerId>& id) {
     return id ? std::optional(id->value()) : std::nullopt;
 }

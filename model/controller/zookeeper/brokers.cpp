@@ -4,7 +4,7 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/planted_bug_list.h"
 #include "model/rpc/resolve.h"
 #include "model/wire/messages/leader_and_isr.h"
@@ -19,7 +19,7 @@ constexpr std::int32_t kProducerIdBlockSize = 1000;
 
 enum class Fenced : bool { kNo, kYes };
 
-// The controller writes nothing about a broker, so the offset of its facts is the broker epoch.
+// The controller writes nothing about a broker, so the offset of its events is the broker epoch.
 void emit_fencing(const Term& term, BrokerId id, Fenced fenced) {
     const LiveBroker& broker = term.context.brokers.at(id);
     term.emit(BrokerFencingChanged{.controller = term.controller(),
@@ -36,7 +36,8 @@ void emit_fencing(const Term& term, BrokerId id, Fenced fenced) {
 
 void forget_failed_directories(Context& context, BrokerId broker) {
     for (auto& [name, topic] : context.topics)
-        for (Partition& partition : topic.partitions) partition.on_failed_directory.erase(broker);
+        for (ControlledPartition& partition : topic.partitions)
+            partition.on_failed_directory.erase(broker);
 }
 
 void on_replicas_offline(sim::Fiber& fiber, Term& term, const Replicas& replicas) {
@@ -47,7 +48,7 @@ void on_replicas_offline(sim::Fiber& fiber, Term& term, const Replicas& replicas
         for (const TopicPartition& name : partitions)
             (context.is_being_deleted(name) ? being_deleted : kept)[broker].push_back(name);
 
-    const auto lost_leader = [&](const TopicPartition& name, const Partition& partition) {
+    const auto lost_leader = [&](const TopicPartition& name, const ControlledPartition& partition) {
         return partition.leadership && !context.is_online(partition.leader(), partition) &&
                !context.is_being_deleted(name);
     };
@@ -92,14 +93,15 @@ void on_brokers_started(sim::Fiber& fiber, Term& term, const BrokerIds& ids,
     }
     send_update_metadata(term, metadata::without(context.broker_ids(), ids), {});
     send_update_metadata(
-        term, ids, context.partitions_where([&](const TopicPartition& name, const Partition&) {
+        term, ids,
+        context.partitions_where([&](const TopicPartition& name, const ControlledPartition&) {
             return !context.is_being_deleted(name);
         }));
     const Replicas replicas = context.replicas_on(ids);
     move_replicas(fiber, term, replicas, ReplicaState::kOnline);
     elect_missing_leaders(fiber, term);
 
-    const auto moves_there = [&](const TopicPartition&, const Partition& partition) {
+    const auto moves_there = [&](const TopicPartition&, const ControlledPartition& partition) {
         const BrokerIds target = partition.assignment.target();
         return std::ranges::find_first_of(target, ids) != target.end();
     };
@@ -112,11 +114,12 @@ void on_brokers_started(sim::Fiber& fiber, Term& term, const BrokerIds& ids,
 
 /// Returns the partitions that a controlled shutdown of the broker has to change.
 Partitions shared_partitions(const Context& context, BrokerId broker) {
-    return context.partitions_where([&](const TopicPartition& name, const Partition& partition) {
-        const BrokerIds& replicas = partition.assignment.replicas;
-        return replicas.size() > 1 && metadata::contains(replicas, broker) &&
-               partition.leadership && !context.is_being_deleted(name);
-    });
+    return context.partitions_where(
+        [&](const TopicPartition& name, const ControlledPartition& partition) {
+            const BrokerIds& replicas = partition.assignment.replicas;
+            return replicas.size() > 1 && metadata::contains(replicas, broker) &&
+                   partition.leadership && !context.is_being_deleted(name);
+        });
 }
 
 }  // namespace
@@ -191,7 +194,7 @@ void on_leader_and_isr_response(sim::Fiber& fiber, Term& term, BrokerId broker,
         if (!topic_name) continue;
         for (const auto& entry : topic.partition_errors) {
             const TopicPartition name{*topic_name, entry.partition_index};
-            Partition* partition = term.context.find(name);
+            ControlledPartition* partition = term.context.find(name);
             if (!partition) continue;
             if (entry.error_code == ErrorCode::kNone) partition->on_failed_directory.erase(broker);
             if (entry.error_code == ErrorCode::kKafkaStorageError &&

@@ -34,20 +34,20 @@ bool is_valid_transition(ReplicaState from, ReplicaState to) {
     return false;
 }
 
-ReplicaState Partition::state_of(BrokerId replica) const {
+ReplicaState ControlledPartition::state_of(BrokerId replica) const {
     return sim::value_or(replica_states, replica, ReplicaState::kNonExistent);
 }
 
-Partition* Context::find(const TopicPartition& name) {
+ControlledPartition* Context::find(const TopicPartition& name) {
     const auto topic = topics.find(name.topic);
     if (topic == topics.end()) return nullptr;
-    std::vector<Partition>& partitions = topic->second.partitions;
+    std::vector<ControlledPartition>& partitions = topic->second.partitions;
     if (name.partition < 0 || name.partition >= std::ssize(partitions)) return nullptr;
     return &partitions[static_cast<std::size_t>(name.partition)];
 }
 
-Partition& Context::at(const TopicPartition& name) {
-    Partition* partition = find(name);
+ControlledPartition& Context::at(const TopicPartition& name) {
+    ControlledPartition* partition = find(name);
     INVARIANT(partition, "the controller changes only partitions that it knows");
     return *partition;
 }
@@ -75,22 +75,23 @@ bool Context::is_live(BrokerId broker) const {
     return found != brokers.end() && !found->second.shutting_down;
 }
 
-bool Context::is_online(std::optional<BrokerId> replica, const Partition& partition) const {
+bool Context::is_online(std::optional<BrokerId> replica,
+                        const ControlledPartition& partition) const {
     return replica && is_live(*replica) && !partition.on_failed_directory.contains(*replica);
 }
 
-BrokerIds Context::online(const BrokerIds& replicas, const Partition& partition) const {
+BrokerIds Context::online(const BrokerIds& replicas, const ControlledPartition& partition) const {
     BrokerIds result = replicas;
     std::erase_if(result, [&](BrokerId replica) { return !is_online(replica, partition); });
     return result;
 }
 
 Partitions Context::partitions_where(
-    const std::function<bool(const TopicPartition&, const Partition&)>& wanted) const {
+    const std::function<bool(const TopicPartition&, const ControlledPartition&)>& wanted) const {
     Partitions result;
     for (const auto& [topic_text, topic] : topics) {
         TopicPartition name{topic_text, 0};
-        for (const Partition& partition : topic.partitions) {
+        for (const ControlledPartition& partition : topic.partitions) {
             if (wanted(name, partition)) result.push_back(name);
             name.partition += 1;
         }
@@ -99,7 +100,7 @@ Partitions Context::partitions_where(
 }
 
 Partitions Context::all_partitions() const {
-    return partitions_where([](const TopicPartition&, const Partition&) { return true; });
+    return partitions_where([](const TopicPartition&, const ControlledPartition&) { return true; });
 }
 
 Partitions Context::partitions_of(std::string_view topic) const {
@@ -111,11 +112,12 @@ Partitions Context::partitions_of(std::string_view topic) const {
     return result;
 }
 
-Replicas Context::replicas_of(const Partitions& partitions,
-                              const std::function<bool(BrokerId, const Partition&)>& wanted) {
+Replicas Context::replicas_of(
+    const Partitions& partitions,
+    const std::function<bool(BrokerId, const ControlledPartition&)>& wanted) {
     Replicas result;
     for (const TopicPartition& name : partitions) {
-        const Partition& partition = at(name);
+        const ControlledPartition& partition = at(name);
         for (BrokerId replica : partition.assignment.replicas)
             if (!wanted || wanted(replica, partition)) result[replica].push_back(name);
     }
@@ -123,7 +125,7 @@ Replicas Context::replicas_of(const Partitions& partitions,
 }
 
 Replicas Context::replicas_on(const BrokerIds& ids) {
-    return replicas_of(all_partitions(), [&](BrokerId replica, const Partition&) {
+    return replicas_of(all_partitions(), [&](BrokerId replica, const ControlledPartition&) {
         return metadata::contains(ids, replica);
     });
 }
@@ -142,7 +144,7 @@ metadata::MetadataImage Context::image() const {
     }
     for (const auto& [name, topic] : topics) {
         metadata::TopicImage copy{.name = name, .id = topic.id};
-        for (const Partition& partition : topic.partitions) {
+        for (const ControlledPartition& partition : topic.partitions) {
             if (!partition.leadership) break;
             const ReplicaAssignment& assignment = partition.assignment;
             copy.partitions.emplace_back(metadata::PartitionRegistration{

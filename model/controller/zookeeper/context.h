@@ -36,7 +36,7 @@ enum class ReplicaState : std::uint8_t {
 bool is_valid_transition(PartitionState from, PartitionState to);
 bool is_valid_transition(ReplicaState from, ReplicaState to);
 
-struct Partition {
+struct ControlledPartition {
     ReplicaAssignment assignment;
     std::optional<LeaderAndIsr> leadership = std::nullopt;  // None until its state znode exists.
     PartitionState state = PartitionState::kNonExistent;
@@ -51,7 +51,7 @@ struct Partition {
 
 struct Topic {
     Uuid id = {};  // Zero if its znode is damaged; then it has no partitions.
-    std::vector<Partition> partitions = {};
+    std::vector<ControlledPartition> partitions = {};
 };
 
 struct LiveBroker {
@@ -70,9 +70,9 @@ struct Context {
     std::set<std::string> ineligible_for_deletion = {};
 
     /// Returns null if the partition does not exist.
-    Partition* find(const TopicPartition& name);
+    ControlledPartition* find(const TopicPartition& name);
     /// Requires: the partition exists.
-    Partition& at(const TopicPartition& name);
+    ControlledPartition& at(const TopicPartition& name);
     /// Returns null if no topic has that id.
     const std::string* topic_name(const Uuid& id) const;
     bool is_being_deleted(const TopicPartition& name) const {
@@ -85,18 +85,19 @@ struct Context {
     /// Returns true if the broker is registered and does not shut down.
     bool is_live(BrokerId broker) const;
     /// Returns true if the broker is live, and the replica's log directory has not failed.
-    bool is_online(std::optional<BrokerId> replica, const Partition& partition) const;
+    bool is_online(std::optional<BrokerId> replica, const ControlledPartition& partition) const;
     /// Returns those of `replicas` that are online, in order.
-    BrokerIds online(const BrokerIds& replicas, const Partition& partition) const;
+    BrokerIds online(const BrokerIds& replicas, const ControlledPartition& partition) const;
 
     Partitions partitions_where(
-        const std::function<bool(const TopicPartition&, const Partition&)>& wanted) const;
+        const std::function<bool(const TopicPartition&, const ControlledPartition&)>& wanted) const;
     Partitions all_partitions() const;
     /// Returns none if the topic does not exist.
     Partitions partitions_of(std::string_view topic) const;
     /// Returns the wanted replicas of those partitions, or all. Requires: the partitions exist.
-    Replicas replicas_of(const Partitions& partitions,
-                         const std::function<bool(BrokerId, const Partition&)>& wanted = {});
+    Replicas replicas_of(
+        const Partitions& partitions,
+        const std::function<bool(BrokerId, const ControlledPartition&)>& wanted = {});
     Replicas replicas_on(const BrokerIds& ids);
 
     /// Returns the brokers, and the topics that have leaders and are not being deleted.

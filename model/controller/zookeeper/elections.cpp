@@ -1,6 +1,6 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/facts/zk.h"
+#include "model/events/zk.h"
 #include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
@@ -8,14 +8,14 @@ namespace assize::model::zk_controller {
 namespace {
 
 /// Returns the reason why no election is held, if there is one.
-std::optional<metadata::Refusal> refuse_election(Context& context, const TopicPartition& name,
-                                                 ElectionType type) {
-    const Partition* partition = context.find(name);
+std::optional<metadata::Rejection> reject_election(Context& context, const TopicPartition& name,
+                                                   ZkElectionType type) {
+    const ControlledPartition* partition = context.find(name);
     if (!partition) return {{ErrorCode::kUnknownTopicOrPartition, "The partition does not exist."}};
     if (context.is_being_deleted(name))
         return {{ErrorCode::kInvalidTopicException, "The topic is being deleted."}};
     const std::optional<BrokerId> leader = partition->leader();
-    const bool is_needless = type == ElectionType::kPreferred
+    const bool is_needless = type == ZkElectionType::kPreferred
                                  ? leader == partition->assignment.replicas.front()
                                  : leader && context.is_live(*leader);
     if (is_needless) return {{ErrorCode::kElectionNotNeeded}};
@@ -25,17 +25,17 @@ std::optional<metadata::Refusal> refuse_election(Context& context, const TopicPa
 }  // namespace
 
 ElectionResults on_elect_leaders(sim::Fiber& fiber, Term& term,
-                                 const std::set<TopicPartition>& partitions, ElectionType type) {
-    const bool is_preferred = type == ElectionType::kPreferred;
-    const metadata::Refusal failed{is_preferred ? ErrorCode::kPreferredLeaderNotAvailable
-                                                : ErrorCode::kEligibleLeadersNotAvailable,
-                                   "No replica can be elected."};
+                                 const std::set<TopicPartition>& partitions, ZkElectionType type) {
+    const bool is_preferred = type == ZkElectionType::kPreferred;
+    const metadata::Rejection failed{is_preferred ? ErrorCode::kPreferredLeaderNotAvailable
+                                                  : ErrorCode::kEligibleLeadersNotAvailable,
+                                     "No replica can be elected."};
     ElectionResults results;
     Partitions electable;
     for (const TopicPartition& name : partitions) {
-        const auto refusal = refuse_election(term.context, name, type);
-        results.emplace(name, sim::Failure(refusal.value_or(failed)));
-        if (refusal) continue;
+        const auto rejection = reject_election(term.context, name, type);
+        results.emplace(name, sim::Failure(rejection.value_or(failed)));
+        if (rejection) continue;
         electable.push_back(name);
         if (is_preferred) continue;
         term.emit(UncleanElectionRequested{
@@ -52,7 +52,8 @@ void on_preferred_election_znode(sim::Fiber& fiber, Term& term) {
     const Reply znode = term.watch_data(fiber, znodes::kPreferredElectionPath);
     if (!znode.ok()) return;
     const Partitions partitions = znodes::decode_partitions(znode.data).value_or(Partitions());
-    on_elect_leaders(fiber, term, {partitions.begin(), partitions.end()}, ElectionType::kPreferred);
+    on_elect_leaders(fiber, term, {partitions.begin(), partitions.end()},
+                     ZkElectionType::kPreferred);
     term.write(fiber, Request::remove(znodes::kPreferredElectionPath));
     term.post(on_preferred_election_znode);  // The deletion used up the watch.
 }
@@ -70,7 +71,7 @@ void rebalance_leaders(sim::Fiber& fiber, Term& term) {
         std::int64_t led_by_others = 0;
         Partitions electable;
         for (const TopicPartition& name : partitions) {
-            const Partition& partition = context.at(name);
+            const ControlledPartition& partition = context.at(name);
             if (!partition.leadership || partition.leader() == broker) continue;
             led_by_others += 1;
             if (choose_leader(context, partition, *partition.leadership, Strategy::kPreferred))

@@ -80,7 +80,7 @@ void complete_reassignments(sim::Fiber& fiber, Term& term, const Partitions& par
 // --- elections.cpp
 
 ElectionResults on_elect_leaders(sim::Fiber& fiber, Term& term,
-                                 const std::set<TopicPartition>& partitions, ElectionType type);
+                                 const std::set<TopicPartition>& partitions, ZkElectionType type);
 /// Holds the elections of /admin/preferred_replica_election, and deletes that znode.
 void on_preferred_election_znode(sim::Fiber& fiber, Term& term);
 /// Returns leaderships to each broker that lacks more than leader.imbalance.per.broker.percentage

@@ -4,8 +4,8 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/facts/controller.h"
-#include "model/facts/zk.h"
+#include "model/events/controller.h"
+#include "model/events/zk.h"
 #include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {
@@ -49,7 +49,7 @@ bool load_deletions(sim::Fiber& fiber, Term& term) {
     for (const std::string& topic : *topics) {
         context.to_be_deleted.insert(topic);
         for (const TopicPartition& name : context.partitions_of(topic)) {
-            const Partition& partition = context.at(name);
+            const ControlledPartition& partition = context.at(name);
             const BrokerIds& replicas = partition.assignment.replicas;
             if (partition.assignment.is_reassigning() ||
                 context.online(replicas, partition) != replicas)
@@ -67,7 +67,7 @@ void start_state_machines(sim::Fiber& fiber, Term& term) {
     Replicas online;
     Replicas offline;
     for (const TopicPartition& name : all) {
-        Partition& partition = context.at(name);
+        ControlledPartition& partition = context.at(name);
         for (BrokerId replica : partition.assignment.replicas) {
             const bool is_online = context.is_online(replica, partition);
             partition.replica_states[replica] =
@@ -79,7 +79,7 @@ void start_state_machines(sim::Fiber& fiber, Term& term) {
     move_replicas(fiber, term, offline, ReplicaState::kOffline);
 
     for (const TopicPartition& name : all) {
-        Partition& partition = context.at(name);
+        ControlledPartition& partition = context.at(name);
         partition.state = context.is_online(partition.leader(), partition)
                               ? PartitionState::kOnline
                               : PartitionState::kOffline;

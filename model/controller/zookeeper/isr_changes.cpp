@@ -26,9 +26,9 @@ LeaderAndIsr proposal_of(const wire::AlterPartitionRequest::Topic::Partition& en
 }
 
 /// Returns the answer to a proposal that is not written, which is kNone if it repeats the state.
-std::optional<ErrorCode> answer_at_once(Context& context, const TopicPartition& name,
-                                        const LeaderAndIsr& proposal, std::int16_t version) {
-    const Partition* partition = context.find(name);
+std::optional<ErrorCode> respond_at_once(Context& context, const TopicPartition& name,
+                                         const LeaderAndIsr& proposal, std::int16_t version) {
+    const ControlledPartition* partition = context.find(name);
     if (!partition || !partition->leadership) return ErrorCode::kUnknownTopicOrPartition;
     const LeaderAndIsr& current = *partition->leadership;
     // The leader has heard from a later controller.
@@ -54,13 +54,13 @@ ErrorCode error_code_of(znodes::Error outcome) {
                                                  : ErrorCode::kUnknownServerError;
 }
 
-void describe_state(wire::AlterPartitionResponse::Topic::Partition& answer,
+void describe_state(wire::AlterPartitionResponse::Topic::Partition& response,
                     const LeaderAndIsr& state) {
-    answer.leader_id = state.leader ? state.leader->value() : -1;
-    answer.leader_epoch = state.leader_epoch.value();
-    answer.isr = metadata::to_wire(state.isr);
-    answer.leader_recovery_state = static_cast<std::int8_t>(state.recovery);
-    answer.partition_epoch = state.partition_epoch.value();
+    response.leader_id = state.leader ? state.leader->value() : -1;
+    response.leader_epoch = state.leader_epoch.value();
+    response.isr = metadata::to_wire(state.isr);
+    response.leader_recovery_state = static_cast<std::int8_t>(state.recovery);
+    response.partition_epoch = state.partition_epoch.value();
 }
 
 }  // namespace
@@ -86,7 +86,7 @@ AlteredPartitions on_alter_partition(sim::Fiber& fiber, Term& term,
             const TopicPartition& name =
                 asked.emplace_back(TopicPartition{*name_of(topic), entry.partition_index});
             LeaderAndIsr proposal = proposal_of(entry, broker->first);
-            if (const auto error = answer_at_once(context, name, proposal, version)) {
+            if (const auto error = respond_at_once(context, name, proposal, version)) {
                 errors[name] = *error;
             } else {
                 changes.insert_or_assign(name, std::move(proposal));
@@ -100,18 +100,18 @@ AlteredPartitions on_alter_partition(sim::Fiber& fiber, Term& term,
 
     AlteredPartitions result{.response = {}};
     for (const auto& topic : request.topics) {
-        auto& answers = result.response.topics.emplace_back();
-        answers.topic_name = topic.topic_name;
-        answers.topic_id = topic.topic_id;
+        auto& responses = result.response.topics.emplace_back();
+        responses.topic_name = topic.topic_name;
+        responses.topic_id = topic.topic_id;
         for (const auto& entry : topic.partitions) {
-            auto& answer = answers.partitions.emplace_back();
-            answer.partition_index = entry.partition_index;
-            answer.error_code = ErrorCode::kUnknownTopicId;
+            auto& response = responses.partitions.emplace_back();
+            response.partition_index = entry.partition_index;
+            response.error_code = ErrorCode::kUnknownTopicId;
             if (!name_of(topic)) continue;
             const TopicPartition name{*name_of(topic), entry.partition_index};
-            answer.error_code = errors.at(name);
-            if (answer.error_code != ErrorCode::kNone) continue;
-            describe_state(answer, *context.at(name).leadership);
+            response.error_code = errors.at(name);
+            if (response.error_code != ErrorCode::kNone) continue;
+            describe_state(response, *context.at(name).leadership);
             result.accepted.push_back(name);
         }
     }

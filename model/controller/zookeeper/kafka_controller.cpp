@@ -6,8 +6,8 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/delay.h"
-#include "model/facts/controller.h"
-#include "model/facts/zk.h"
+#include "model/events/controller.h"
+#include "model/events/zk.h"
 #include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/scope_exit.h"
@@ -56,7 +56,7 @@ std::optional<WonElection> claim_controller_znode(sim::Fiber& fiber, znodes::Kaf
 }  // namespace
 
 KafkaController::KafkaController(sim::Incarnation incarnation, znodes::KafkaZkClient& zookeeper,
-                                 Options options)
+                                 ZkControllerOptions options)
     : incarnation_(incarnation),
       zookeeper_(zookeeper),
       options_(std::move(options)),
@@ -190,7 +190,7 @@ void KafkaController::elect(sim::Fiber& fiber) {
 
 void KafkaController::resign() {
     if (term_ && term_->phase != Term::Phase::kElected) {
-        // Its facts follow its writes, so no decision is open.
+        // Its events follow its writes, so no decision is open.
         term_->emit(ControllerResigned{.controller = term_->controller(),
                                        .epoch = term_->epoch,
                                        .committed_end = 0,
@@ -266,13 +266,13 @@ wire::ControlledShutdownResponse KafkaController::controlled_shutdown(
 
 ElectionResults KafkaController::elect_leaders(sim::Fiber& fiber,
                                                const std::set<TopicPartition>& partitions,
-                                               ElectionType type) {
+                                               ZkElectionType type) {
     const auto handle = [partitions, type](sim::Fiber& own, Term& term) {
         return on_elect_leaders(own, term, partitions, type);
     };
     ElectionResults results = ask<ElectionResults>(fiber, handle).value_or(ElectionResults());
     for (const TopicPartition& name : partitions)
-        results.try_emplace(name, sim::Failure(metadata::Refusal{ErrorCode::kNotController}));
+        results.try_emplace(name, sim::Failure(metadata::Rejection{ErrorCode::kNotController}));
     return results;
 }
 

@@ -11,7 +11,7 @@
 
 #include "model/config/broker_config.h"
 #include "model/metadata/image.h"
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "model/types.h"
 #include "model/wire/messages/allocate_producer_ids.h"
 #include "model/wire/messages/alter_partition.h"
@@ -29,7 +29,7 @@ namespace assize::model::zk_controller {
 
 struct Term;
 
-struct Options {
+struct ZkControllerOptions {
     config::BrokerConfig config;  // The broker's file. Its node_id is the controller's id.
     /// Returns the broker's metadata, of which the controller uses the dynamic settings.
     std::function<const metadata::MetadataImage&()> broker_image;
@@ -39,9 +39,9 @@ struct Options {
 };
 
 /// Election type of ElectLeaders, as numbered on the wire.
-enum class ElectionType : std::int8_t { kPreferred = 0, kUnclean = 1 };
+enum class ZkElectionType : std::int8_t { kPreferred = 0, kUnclean = 1 };
 /// The new leader of each partition, or the reason why there is none.
-using ElectionResults = std::map<TopicPartition, sim::Result<BrokerId, metadata::Refusal>>;
+using ElectionResults = std::map<TopicPartition, sim::Result<BrokerId, metadata::Rejection>>;
 
 /// The part of each broker that competes for /controller, and controls the cluster if it wins.
 ///
@@ -56,7 +56,7 @@ class KafkaController : sim::NonCopyable {
 public:
     /// Requires: `zookeeper` outlives the controller.
     KafkaController(sim::Incarnation incarnation, znodes::KafkaZkClient& zookeeper,
-                    Options options);
+                    ZkControllerOptions options);
 
     /// Takes part in the election, and handles events until shut_down().
     /// Requires: the broker is registered; this fiber ends before the controller is destroyed.
@@ -90,7 +90,7 @@ public:
         sim::Fiber& fiber, const wire::ControlledShutdownRequest& request);
     /// Returns once the new leaders are in ZooKeeper; the brokers may not know them yet.
     ElectionResults elect_leaders(sim::Fiber& fiber, const std::set<TopicPartition>& partitions,
-                                  ElectionType type);
+                                  ZkElectionType type);
     wire::AlterPartitionReassignmentsResponse alter_partition_reassignments(
         sim::Fiber& fiber, const wire::AlterPartitionReassignmentsRequest& request);
     wire::ListPartitionReassignmentsResponse list_partition_reassignments(
@@ -122,15 +122,15 @@ private:
 
     const sim::Incarnation incarnation_;
     znodes::KafkaZkClient& zookeeper_;
-    const Options options_;
+    const ZkControllerOptions options_;
     sim::Random random_;
     std::deque<Event> events_;
     sim::Condition posted_;
     bool stopped_ = false;
     std::shared_ptr<Term> term_;  // Null unless active. Only the fiber of run() changes it.
     mutable std::optional<metadata::MetadataImage> image_;  // Made on demand after each event.
-    znodes::Subscription controller_watch_;
-    znodes::Subscription session_watch_;
+    znodes::HandlerRegistration controller_watch_;
+    znodes::HandlerRegistration session_watch_;
 };
 
 }  // namespace assize::model::zk_controller

@@ -10,8 +10,8 @@ namespace assize::model::zk_controller {
 
 namespace {
 
-using metadata::Refusal;
-using MoveOutcome = sim::Result<void, Refusal>;
+using metadata::Rejection;
+using MoveOutcome = sim::Result<void, Rejection>;
 
 Replicas replicas_named(const TopicPartition& name, const BrokerIds& brokers) {
     Replicas replicas;
@@ -66,7 +66,7 @@ bool has_caught_up(sim::Fiber& fiber, Term& term, const TopicPartition& name) {
 }
 
 bool finish_move(sim::Fiber& fiber, Term& term, const TopicPartition& name) {
-    Partition& partition = term.context.at(name);
+    ControlledPartition& partition = term.context.at(name);
     const ReplicaAssignment during = partition.assignment;
     const BrokerIds target = during.target();
     move_replicas(fiber, term, replicas_named(name, during.adding), ReplicaState::kOnline);
@@ -111,28 +111,28 @@ bool move_partition(sim::Fiber& fiber, Term& term, const TopicPartition& name,
 }
 
 /// Returns the assignment during a move to `target`; without one, back to the original replicas.
-sim::Result<ReplicaAssignment, Refusal> plan_move(Context& context, const TopicPartition& name,
-                                                  const std::optional<BrokerIds>& target) {
-    const Partition* partition = context.find(name);
+sim::Result<ReplicaAssignment, Rejection> plan_move(Context& context, const TopicPartition& name,
+                                                    const std::optional<BrokerIds>& target) {
+    const ControlledPartition* partition = context.find(name);
     const ReplicaAssignment current = partition ? partition->assignment : ReplicaAssignment();
     if (!target && !current.is_reassigning())
-        return sim::Failure(Refusal{ErrorCode::kNoReassignmentInProgress});
+        return sim::Failure(Rejection{ErrorCode::kNoReassignmentInProgress});
     if (target && !znodes::is_valid_replica_list(*target)) {
-        return sim::Failure(Refusal{ErrorCode::kInvalidReplicaAssignment,
-                                    "The list of replicas is empty, or has an invalid id."});
+        return sim::Failure(Rejection{ErrorCode::kInvalidReplicaAssignment,
+                                      "The list of replicas is empty, or has an invalid id."});
     }
     return current.reassigned_to(target.value_or(current.origin()));
 }
 
 MoveOutcome start_move(sim::Fiber& fiber, Term& term, const TopicPartition& name,
-                       const sim::Result<ReplicaAssignment, Refusal>& plan) {
+                       const sim::Result<ReplicaAssignment, Rejection>& plan) {
     if (!plan) return sim::Failure(plan.error());
     if (!term.context.find(name) || term.context.is_being_deleted(name)) {
         return sim::Failure(
-            Refusal{ErrorCode::kUnknownTopicOrPartition, "The partition does not exist."});
+            Rejection{ErrorCode::kUnknownTopicOrPartition, "The partition does not exist."});
     }
     if (!move_partition(fiber, term, name, *plan))
-        return sim::Failure(Refusal{ErrorCode::kUnknownServerError});
+        return sim::Failure(Rejection{ErrorCode::kUnknownServerError});
     return {};
 }
 
@@ -146,7 +146,7 @@ auto& add_partition_entry(std::vector<TopicEntry>& topics, const TopicPartition&
 }
 
 bool is_moving(Context& context, const TopicPartition& name) {
-    const Partition* partition = context.find(name);
+    const ControlledPartition* partition = context.find(name);
     return partition && partition->assignment.is_reassigning();
 }
 
@@ -172,7 +172,7 @@ Partitions on_reassignment_znode(sim::Fiber& fiber, Term& term) {
 
 wire::AlterPartitionReassignmentsResponse on_alter_reassignments(
     sim::Fiber& fiber, Term& term, const wire::AlterPartitionReassignmentsRequest& request) {
-    std::map<TopicPartition, sim::Result<ReplicaAssignment, Refusal>> plans;
+    std::map<TopicPartition, sim::Result<ReplicaAssignment, Rejection>> plans;
     const auto is_live = [&](BrokerId broker) { return term.context.is_live(broker); };
     for (const auto& topic : request.topics) {
         for (const auto& entry : topic.partitions) {
@@ -181,8 +181,8 @@ wire::AlterPartitionReassignmentsResponse on_alter_reassignments(
             if (entry.replicas) target = metadata::to_broker_ids(*entry.replicas);
             auto plan = plan_move(term.context, name, target);
             if (plan && !std::ranges::all_of(plan->adding, is_live)) {
-                plan = sim::Failure(Refusal{ErrorCode::kInvalidReplicaAssignment,
-                                            "A new replica is on a broker that is not alive."});
+                plan = sim::Failure(Rejection{ErrorCode::kInvalidReplicaAssignment,
+                                              "A new replica is on a broker that is not alive."});
             }
             plans.insert_or_assign(name, std::move(plan));
         }

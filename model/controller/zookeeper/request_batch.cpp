@@ -30,7 +30,7 @@ auto& add_partition_state(Message& request, const Context& context, const TopicP
 
 /// Sets the fields that LeaderAndIsr and UpdateMetadata have in common.
 template <class Entry>
-void describe_leadership(Entry& entry, const Partition& partition) {
+void describe_leadership(Entry& entry, const ControlledPartition& partition) {
     const LeaderAndIsr& state = *partition.leadership;
     entry.controller_epoch = state.controller_epoch;
     entry.leader = state.leader ? state.leader->value() : -1;
@@ -51,7 +51,7 @@ void RequestBatch::add_leader_and_isr(const BrokerIds& brokers, const TopicParti
 void RequestBatch::add_update_metadata(const BrokerIds& brokers, const Partitions& partitions) {
     metadata_receivers_.insert(brokers.begin(), brokers.end());
     for (const TopicPartition& name : partitions) {
-        const Partition* partition = term_.context.find(name);
+        const ControlledPartition* partition = term_.context.find(name);
         if (partition && partition->leadership) metadata_partitions_.insert(name);
     }
 }
@@ -78,7 +78,7 @@ bool RequestBatch::can_reach(BrokerId broker) const {
     return term_.context.brokers.contains(broker) && term_.channels.contains(broker);
 }
 
-/// Returns the request with its epochs, and emits the fact about it.
+/// Returns the request with its epochs, and emits the event about it.
 template <class Message>
 Message RequestBatch::begin(Message request, ControlRequest kind, BrokerId broker,
                             std::size_t partitions) {
@@ -100,7 +100,7 @@ void RequestBatch::send_leader_and_isr(BrokerId broker,
                          partitions.size());
     std::set<std::optional<BrokerId>> leaders;
     for (const auto& [name, is_new] : partitions) {
-        const Partition& partition = term_.context.at(name);
+        const ControlledPartition& partition = term_.context.at(name);
         const LeaderAndIsr& state = *partition.leadership;
         auto& entry = add_partition_state(request, term_.context, name);
         describe_leadership(entry, partition);
@@ -142,7 +142,7 @@ void RequestBatch::send_update_metadata() {
     Context& context = term_.context;
     wire::UpdateMetadataRequest request;
     for (const TopicPartition& name : metadata_partitions_) {
-        const Partition& partition = context.at(name);
+        const ControlledPartition& partition = context.at(name);
         const BrokerIds& replicas = partition.assignment.replicas;
         auto& entry = add_partition_state(request, context, name);
         describe_leadership(entry, partition);

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "model/controller/zookeeper/term.h"
-#include "model/facts/zk.h"
+#include "model/events/zk.h"
 
 namespace assize::model::zk_controller {
 

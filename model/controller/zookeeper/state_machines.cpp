@@ -28,18 +28,18 @@ void initialize_partitions(sim::Fiber& fiber, Term& term, const Partitions& part
                            RequestBatch& batch) {
     States states;
     for (const TopicPartition& name : partitions) {
-        const Partition& partition = term.context.at(name);
+        const ControlledPartition& partition = term.context.at(name);
         const BrokerIds online = term.context.online(partition.assignment.replicas, partition);
         if (!online.empty()) states.emplace(name, LeaderAndIsr{.leader = online[0], .isr = online});
     }
     for (const TopicPartition& name : term.create_states(fiber, std::move(states))) {
-        Partition& partition = term.context.at(name);
+        ControlledPartition& partition = term.context.at(name);
         partition.state = PartitionState::kOnline;
         batch.add_leader_and_isr(partition.leadership->isr, name, IsNew::kYes);
     }
 }
 
-BrokerIds receivers_of_election(const Context& context, const Partition& partition,
+BrokerIds receivers_of_election(const Context& context, const ControlledPartition& partition,
                                 Strategy strategy) {
     BrokerIds replicas = partition.assignment.replicas;
     if (strategy == Strategy::kReassign) return partition.assignment.target();
@@ -67,7 +67,7 @@ void take_offline(sim::Fiber& fiber, Term& term, BrokerId broker, const Partitio
         return without_replica(state, broker);
     };
     for (const TopicPartition& name : term.update_states(fiber, std::move(with_state), remove)) {
-        Partition& partition = context.at(name);
+        ControlledPartition& partition = context.at(name);
         partition.replica_states[broker] = ReplicaState::kOffline;
         if (!context.is_being_deleted(name))
             batch.add_leader_and_isr(metadata::without(partition.assignment.replicas, broker),
@@ -75,7 +75,7 @@ void take_offline(sim::Fiber& fiber, Term& term, BrokerId broker, const Partitio
     }
 }
 
-void move_replica(Partition& partition, const TopicPartition& name, BrokerId broker,
+void move_replica(ControlledPartition& partition, const TopicPartition& name, BrokerId broker,
                   ReplicaState target, RequestBatch& batch) {
     if (target == ReplicaState::kNew) {
         if (partition.leader() == broker) return;
@@ -89,8 +89,9 @@ void move_replica(Partition& partition, const TopicPartition& name, BrokerId bro
 }
 
 }  // namespace
-std::optional<LeaderAndIsr> choose_leader(const Context& context, const Partition& partition,
-                                          LeaderAndIsr state, Strategy strategy) {
+std::optional<LeaderAndIsr> choose_leader(const Context& context,
+                                          const ControlledPartition& partition, LeaderAndIsr state,
+                                          Strategy strategy) {
     BrokerIds candidates = partition.assignment.replicas;
     if (strategy == Strategy::kPreferred) candidates = {candidates.front()};
     if (strategy == Strategy::kReassign) candidates = partition.assignment.target();
@@ -149,7 +150,7 @@ Partitions elect_leaders(sim::Fiber& fiber, Term& term, const Partitions& partit
 
     std::map<std::string, bool> unclean_allowed;  // By topic; read when first needed.
     const auto choose = [&](const TopicPartition& name, const LeaderAndIsr& state) {
-        const Partition& partition = context.at(name);
+        const ControlledPartition& partition = context.at(name);
         auto chosen = choose_leader(context, partition, state, strategy);
         if (chosen || strategy != Strategy::kOffline) return chosen;
         if (!unclean_allowed.contains(name.topic))
@@ -159,7 +160,7 @@ Partitions elect_leaders(sim::Fiber& fiber, Term& term, const Partitions& partit
     };
     Partitions elected = term.update_states(fiber, std::move(existing), choose);
     for (const TopicPartition& name : elected) {
-        Partition& partition = context.at(name);
+        ControlledPartition& partition = context.at(name);
         partition.state = PartitionState::kOnline;
         batch.add_leader_and_isr(receivers_of_election(context, partition, strategy), name);
     }
@@ -168,8 +169,8 @@ Partitions elect_leaders(sim::Fiber& fiber, Term& term, const Partitions& partit
 }
 
 Partitions elect_missing_leaders(sim::Fiber& fiber, Term& term) {
-    const Partitions missing =
-        term.context.partitions_where([&](const TopicPartition& name, const Partition& partition) {
+    const Partitions missing = term.context.partitions_where(
+        [&](const TopicPartition& name, const ControlledPartition& partition) {
             return (partition.state == PartitionState::kNew ||
                     partition.state == PartitionState::kOffline) &&
                    !term.context.is_being_deleted(name);

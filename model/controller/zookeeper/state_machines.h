@@ -23,8 +23,9 @@ enum class Strategy : std::uint8_t {
 
 /// Returns `state` with a new leader and the next leader epoch, or none if no replica is suitable.
 /// Source: Kafka 3.9, Election.
-std::optional<LeaderAndIsr> choose_leader(const Context& context, const Partition& partition,
-                                          LeaderAndIsr state, Strategy strategy);
+std::optional<LeaderAndIsr> choose_leader(const Context& context,
+                                          const ControlledPartition& partition, LeaderAndIsr state,
+                                          Strategy strategy);
 
 /// Returns `state` without an offline replica, and with the next leader epoch. The last member
 /// stays in the ISR, but not as the leader. Returns `state` itself if the replica is not in the

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/simulation.h"
@@ -14,10 +14,10 @@ namespace {
 // CPU time to parse and index one state. An assumption, not a measurement.
 constexpr sim::Duration kTimePerState = sim::Duration::microseconds(20);
 
-/// Emits the fact about a state that ZooKeeper has confirmed, and stores the state in the context.
+/// Emits the event about a state that ZooKeeper has confirmed, and stores the state in the context.
 void store_written(Term& term, const TopicPartition& name, const LeaderAndIsr& state,
                    std::int64_t zxid) {
-    Partition& partition = term.context.at(name);
+    ControlledPartition& partition = term.context.at(name);
     std::vector<std::int64_t> isr_epochs;
     for (BrokerId replica : state.isr) {
         const auto broker = term.context.brokers.find(replica);
@@ -109,7 +109,7 @@ void Term::delete_children(sim::Fiber& fiber, std::string_view path,
 bool Term::write_assignment(sim::Fiber& fiber, const std::string& topic) {
     const Topic& known = context.topics.at(topic);
     znodes::TopicAssignment data{.id = known.id};
-    for (const Partition& partition : known.partitions)
+    for (const ControlledPartition& partition : known.partitions)
         data.partitions.push_back(partition.assignment);
     return write(fiber, Request::set_data(znodes::topic_path(topic), znodes::encode_topic(data)))
         .ok();

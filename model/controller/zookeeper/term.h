@@ -37,7 +37,7 @@ struct Term {
     };
 
     const sim::Incarnation incarnation;
-    const Options& options;
+    const ZkControllerOptions& options;
     znodes::KafkaZkClient& zookeeper;
     sim::Random& random;
     const std::function<void(TermEvent)> post;  // Adds an event to the controller's queue.
@@ -46,16 +46,16 @@ struct Term {
 
     Context context = {};
     std::map<BrokerId, BrokerChannel> channels = {};
-    std::map<std::string, znodes::Subscription> watches = {};  // By path.
+    std::map<std::string, znodes::HandlerRegistration> watches = {};  // By path.
     Phase phase = Phase::kElected;
     sim::Deadline next_rebalance = sim::Deadline::never();
-    std::string_view reason = {};  // Cause of the current event's changes, for facts.
+    std::string_view reason = {};  // Cause of the current event's changes, for events.
 
     std::int32_t controller() const { return options.config.node_id.value(); }
     bool has_bug(PlantedBug bug) const { return options.config.bug == bug; }
     template <class F>
-    void emit(const F& fact, sim::ListOf<sim::Subject> subjects = {}) const {
-        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    void emit(const F& event, sim::ListOf<sim::Subject> subjects = {}) const {
+        incarnation.emit(event, {.changed = sim::Changed::kYes, .subjects = subjects});
     }
     sim::Subject subject_of(const TopicPartition& name, LeaderEpoch leader_epoch) const;
     sim::Subject subject_of(BrokerId broker, BrokerEpoch broker_epoch) const;

@@ -5,7 +5,7 @@
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
 #include "model/controller/zookeeper/state_machines.h"
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/wire/messages/stop_replica.h"
 #include "model/znodes/paths.h"
 
@@ -14,9 +14,10 @@ namespace assize::model::zk_controller {
 namespace {
 
 Replicas replicas_in(Context& context, const Partitions& partitions, ReplicaState state) {
-    return context.replicas_of(partitions, [&](BrokerId replica, const Partition& partition) {
-        return partition.state_of(replica) == state;
-    });
+    return context.replicas_of(partitions,
+                               [&](BrokerId replica, const ControlledPartition& partition) {
+                                   return partition.state_of(replica) == state;
+                               });
 }
 
 void complete_deletion(sim::Fiber& fiber, Term& term, const std::string& name) {
@@ -42,12 +43,12 @@ void delete_replicas(sim::Fiber& fiber, Term& term, const Partitions& partitions
     move_partitions(term, partitions, PartitionState::kNonExistent);
     send_update_metadata(term, context.broker_ids(), partitions);
 
-    const Replicas offline =
-        context.replicas_of(partitions, [&](BrokerId replica, const Partition& partition) {
+    const Replicas offline = context.replicas_of(
+        partitions, [&](BrokerId replica, const ControlledPartition& partition) {
             return !context.is_online(replica, partition);
         });
-    const Replicas online =
-        context.replicas_of(partitions, [&](BrokerId replica, const Partition& partition) {
+    const Replicas online = context.replicas_of(
+        partitions, [&](BrokerId replica, const ControlledPartition& partition) {
             return context.is_online(replica, partition);
         });
     move_replicas(fiber, term, offline, ReplicaState::kDeletionIneligible);
@@ -64,20 +65,20 @@ void on_topic_deletion(sim::Fiber& fiber, Term& term) {
     Context& context = term.context;
     const auto topics = term.watch_children(fiber, znodes::kDeleteTopicsPath);
     if (!topics) return;
-    std::vector<std::string> refused;
+    std::vector<std::string> rejected;
     for (const std::string& topic : *topics) {
         if (!context.topics.contains(topic) || !term.options.config.delete_topic_enable) {
-            refused.push_back(topic);
+            rejected.push_back(topic);
             continue;
         }
         // Kafka marks only topics that are queued already, so a reassignment halts no new deletion.
         if (context.to_be_deleted.insert(topic).second) continue;
-        for (const Partition& partition : context.topics.at(topic).partitions)
+        for (const ControlledPartition& partition : context.topics.at(topic).partitions)
             if (partition.assignment.is_reassigning())
                 context.ineligible_for_deletion.insert(topic);
     }
-    term.delete_children(fiber, znodes::kDeleteTopicsPath, refused);
-    if (refused.size() < topics->size()) resume_deletions(fiber, term);
+    term.delete_children(fiber, znodes::kDeleteTopicsPath, rejected);
+    if (rejected.size() < topics->size()) resume_deletions(fiber, term);
 }
 
 void resume_deletions(sim::Fiber& fiber, Term& term) {

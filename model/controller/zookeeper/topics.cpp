@@ -39,7 +39,7 @@ void on_topic_modified(sim::Fiber& fiber, Term& term, const std::string& name) {
     const Reply reply = term.zookeeper.call(
         fiber, Request::get_data(znodes::topic_path(name), znodes::Watch::kYes));
     const auto written = znodes::decode_topic(reply.data);
-    std::vector<Partition>& known = topic->second.partitions;
+    std::vector<ControlledPartition>& known = topic->second.partitions;
     if (!written || written->partitions.size() <= known.size()) return;
     if (is_being_deleted) {
         term.write_assignment(fiber, name);

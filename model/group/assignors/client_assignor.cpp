@@ -19,7 +19,7 @@ constexpr std::array kClientAssignors{
                    assign_cooperative_sticky},
 };
 
-bool subscribes(const Subscription& subscription, const std::string& topic) {
+bool subscribes(const MemberSubscription& subscription, const std::string& topic) {
     return sim::contains(subscription.topics, topic);
 }
 

@@ -15,7 +15,7 @@ namespace assize::model::group {
 using PartitionCounts = std::map<std::string, std::int32_t>;
 
 /// The part of a member's metadata that the assignors of clients read.
-struct Subscription {
+struct MemberSubscription {
     std::vector<std::string> topics;
     std::optional<std::string> instance_id;
     std::vector<TopicPartition> owned_partitions;  // As claimed; only for sticky assignors.
@@ -23,7 +23,7 @@ struct Subscription {
 };
 
 /// By member id.
-using Subscriptions = std::map<std::string, Subscription>;
+using Subscriptions = std::map<std::string, MemberSubscription>;
 /// The partitions of each member, in order, by member id.
 using ClientAssignment = std::map<std::string, std::vector<TopicPartition>>;
 

@@ -84,13 +84,13 @@ std::vector<wire::ConsumerProtocolSubscription::OwnedPartition> to_owned_partiti
     return grouped_by_topic<ByTopic>(std::move(partitions));
 }
 
-Subscription to_subscription(const wire::ConsumerProtocolSubscription& message,
-                             const std::optional<std::string>& instance_id,
-                             std::string_view assignor) {
-    Subscription subscription{.topics = message.topics,
-                              .instance_id = instance_id,
-                              .owned_partitions = each_partition(message.owned_partitions),
-                              .generation = {}};
+MemberSubscription to_subscription(const wire::ConsumerProtocolSubscription& message,
+                                   const std::optional<std::string>& instance_id,
+                                   std::string_view assignor) {
+    MemberSubscription subscription{.topics = message.topics,
+                                    .instance_id = instance_id,
+                                    .owned_partitions = each_partition(message.owned_partitions),
+                                    .generation = {}};
     if (message.generation_id >= 0) subscription.generation = message.generation_id;
     if (assignor == "sticky") {
         auto previous = decode_sticky_user_data(message.user_data.value_or(wire::Bytes()));

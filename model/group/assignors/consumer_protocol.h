@@ -49,8 +49,8 @@ PreviousAssignment decode_sticky_user_data(const wire::Bytes& user_data);
 
 /// Returns the fields of a subscription that an assignor uses. `sticky` reads the previous
 /// assignment from the user data, the others from the fields of the message.
-Subscription to_subscription(const wire::ConsumerProtocolSubscription& message,
-                             const std::optional<std::string>& instance_id,
-                             std::string_view assignor);
+MemberSubscription to_subscription(const wire::ConsumerProtocolSubscription& message,
+                                   const std::optional<std::string>& instance_id,
+                                   std::string_view assignor);
 
 }  // namespace assize::model::group

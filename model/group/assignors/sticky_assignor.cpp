@@ -250,7 +250,7 @@ void QuotaAssignment::assign(const std::vector<TopicPartition>& partitions) {
 
 using Partitions = std::vector<TopicPartition>;
 
-std::set<std::string> topics_of(const Subscription& subscription) {
+std::set<std::string> topics_of(const MemberSubscription& subscription) {
     return {subscription.topics.begin(), subscription.topics.end()};
 }
 

@@ -41,7 +41,7 @@ bool ClassicGroups::expire_next(coordinator::Now now) {
     return true;
 }
 
-// --- Facts.
+// --- Events.
 
 void ClassicGroups::emit_state(const ClassicGroup& group, std::string_view reason,
                                std::optional<ClassicState> from) const {
@@ -116,7 +116,7 @@ void ClassicGroups::on_written(const Continuation& continuation, WriteResult res
 void ClassicGroups::replay(const wire::GroupMetadataKey& key,
                            const std::optional<wire::GroupMetadataValue>& value) {
     if (ClassicGroup* group = find_mutable(key.group)) {
-        answer_all(*group, ErrorCode::kRebalanceInProgress);
+        respond_to_all(*group, ErrorCode::kRebalanceInProgress);
         timers_.cancel({TimerKind::kJoin, key.group});
         timers_.cancel({TimerKind::kSync, key.group});
         initial_rebalances_.erase(key.group);
@@ -151,7 +151,7 @@ void ClassicGroups::interrupt(const std::string& id, coordinator::Now now) {
         // The session could not expire while the member waited.
         if (member.awaiting_join || member.awaiting_sync) renew_session(group, member, now);
     }
-    answer_all(group, ErrorCode::kRebalanceInProgress);
+    respond_to_all(group, ErrorCode::kRebalanceInProgress);
 }
 
 void ClassicGroups::on_loaded(coordinator::Now now) {
@@ -163,10 +163,10 @@ void ClassicGroups::on_loaded(coordinator::Now now) {
 }
 
 void ClassicGroups::on_unloaded() {
-    for (auto& [id, group] : groups_) answer_all(group, ErrorCode::kNotCoordinator);
+    for (auto& [id, group] : groups_) respond_to_all(group, ErrorCode::kNotCoordinator);
 }
 
-void ClassicGroups::answer_all(ClassicGroup& group, ErrorCode error) {
+void ClassicGroups::respond_to_all(ClassicGroup& group, ErrorCode error) {
     for (const auto& [id, found] : group.members()) {
         ClassicMember& member = *group.find(id);
         respond_to_join(member, join_error(error, id));

@@ -127,7 +127,7 @@ private:
     void on_static_member_stored(const continuation::StaticMemberReplaced& stored,
                                  WriteResult result, coordinator::Now now);
     std::string draw_member_id(std::string_view prefix);
-    void refuse(const Join& join, wire::ErrorCode error, std::string member = {});
+    void reject(const Join& join, wire::ErrorCode error, std::string member = {});
 
     // rebalance.cpp
     // `reason` of the rebalance, in words.
@@ -136,7 +136,7 @@ private:
     void extend_or_complete_initial(ClassicGroup& group, coordinator::Now now);
     void complete_join_if_ready(ClassicGroup& group, coordinator::Now now);
     void complete_join(ClassicGroup& group, coordinator::Now now);
-    void answer_joined(ClassicGroup& group, coordinator::Now now);
+    void respond_to_joined(ClassicGroup& group, coordinator::Now now);
 
     // sync_group.cpp
     void complete_sync(ClassicGroup& group, const std::string& member);
@@ -155,7 +155,7 @@ private:
     /// Answers the member's waiting requests. Also removes assigned ids that were not used.
     void remove_member(ClassicGroup& group, const std::string& member, MemberRemoval reason);
 
-    // Facts.
+    // Events.
     void emit_state(const ClassicGroup& group, std::string_view reason) const {
         emit_state(group, reason, group.previous_state());
     }
@@ -172,7 +172,7 @@ private:
                      const std::map<std::string, wire::Bytes>& assignment, Continuation then);
     void write_new_group(const ClassicGroup& group, WaiterId waiter);
     /// Answers all waiting members.
-    void answer_all(ClassicGroup& group, wire::ErrorCode error);
+    void respond_to_all(ClassicGroup& group, wire::ErrorCode error);
     void respond_to_join(ClassicMember& member, wire::JoinGroupResponse response);
     void respond_to_sync(ClassicMember& member, wire::SyncGroupResponse response);
 

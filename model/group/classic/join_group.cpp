@@ -56,12 +56,12 @@ void ClassicGroups::join(const wire::JoinGroupRequest& request, const RequestOri
     const bool has_id = !request.member_id.empty();
     const bool is_new_group = !groups_.contains(request.group_id);
     if (is_new_group && has_id) {
-        return refuse(join, ErrorCode::kUnknownMemberId, request.member_id);
+        return reject(join, ErrorCode::kUnknownMemberId, request.member_id);
     }
     ClassicGroup& group = groups_.try_emplace(request.group_id, request.group_id).first->second;
     if (!accepts(group, request.member_id)) {
         remove_member(group, request.member_id, MemberRemoval::kGroupFull);
-        refuse(join, ErrorCode::kGroupMaxSizeReached);
+        reject(join, ErrorCode::kGroupMaxSizeReached);
     } else if (has_id) {
         join_as_member(join, group);
     } else {
@@ -70,7 +70,7 @@ void ClassicGroups::join(const wire::JoinGroupRequest& request, const RequestOri
     if (is_new_group && effects_.records.empty()) write_new_group(group, waiter);
 }
 
-void ClassicGroups::refuse(const Join& join, ErrorCode error, std::string member) {
+void ClassicGroups::reject(const Join& join, ErrorCode error, std::string member) {
     effects_.replies.push_back({join.waiter, join_error(error, std::move(member))});
 }
 
@@ -95,7 +95,7 @@ bool ClassicGroups::accepts(const ClassicGroup& group, const std::string& member
 void ClassicGroups::join_as_new_member(const Join& join, ClassicGroup& group) {
     const wire::JoinGroupRequest& request = join.request;
     if (!group.supports(request.protocol_type, request.protocols)) {
-        return refuse(join, ErrorCode::kInconsistentGroupProtocol);
+        return reject(join, ErrorCode::kInconsistentGroupProtocol);
     }
     if (request.group_instance_id) {
         const std::string* known = group.member_of(*request.group_instance_id);
@@ -109,7 +109,7 @@ void ClassicGroups::join_as_new_member(const Join& join, ClassicGroup& group) {
     group.add_pending(id);
     schedule({TimerKind::kSession, group.id(), id},
              sim::Duration::milliseconds(request.session_timeout_ms), join.now);
-    refuse(join, ErrorCode::kMemberIdRequired, std::move(id));
+    reject(join, ErrorCode::kMemberIdRequired, std::move(id));
 }
 
 std::string ClassicGroups::draw_member_id(std::string_view prefix) {
@@ -151,15 +151,15 @@ void ClassicGroups::join_as_member(const Join& join, ClassicGroup& group) {
     const wire::JoinGroupRequest& request = join.request;
     const std::string& id = request.member_id;
     if (!group.supports(request.protocol_type, request.protocols)) {
-        return refuse(join, ErrorCode::kInconsistentGroupProtocol, id);
+        return reject(join, ErrorCode::kInconsistentGroupProtocol, id);
     }
     if (group.is_pending(id)) {
         // Only members without an instance id are assigned an id.
-        if (request.group_instance_id) return refuse(join, ErrorCode::kUnknownServerError);
+        if (request.group_instance_id) return reject(join, ErrorCode::kUnknownServerError);
         return add_member(join, group, id);
     }
     const ErrorCode error = group.check_member(id, request.group_instance_id);
-    if (error != ErrorCode::kNone) return refuse(join, error, id);
+    if (error != ErrorCode::kNone) return reject(join, error, id);
 
     ClassicMember& member = *group.find(id);
     const bool is_leader = group.is_leader(id);
@@ -252,7 +252,7 @@ void ClassicGroups::on_static_member_stored(const continuation::StaticMemberRepl
 
 // --- The end of the join phase.
 
-void ClassicGroups::answer_joined(ClassicGroup& group, coordinator::Now now) {
+void ClassicGroups::respond_to_joined(ClassicGroup& group, coordinator::Now now) {
     for (const auto& [id, joined] : group.members()) {
         ClassicMember& member = *group.find(id);
         wire::JoinGroupResponse response = joined_response(group, id);

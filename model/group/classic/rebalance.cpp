@@ -92,7 +92,7 @@ void ClassicGroups::complete_join(ClassicGroup& group, coordinator::Now now) {
         return write_group(group, {}, {});
     }
     emit_state(group, absent.empty() ? "all members have joined" : "the rebalance timeout expired");
-    answer_joined(group, now);
+    respond_to_joined(group, now);
     schedule({TimerKind::kSync, group.id()}, group.rebalance_timeout(), now);
 }
 

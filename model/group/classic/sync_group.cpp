@@ -13,7 +13,7 @@ bool differs(const std::optional<std::string>& named, const std::optional<std::s
     return named && actual && named != actual;
 }
 
-ErrorCode refusal_of_sync(const ClassicGroup* group, const wire::SyncGroupRequest& request) {
+ErrorCode rejection_of_sync(const ClassicGroup* group, const wire::SyncGroupRequest& request) {
     if (!group || group->state() == ClassicState::kEmpty) return ErrorCode::kUnknownMemberId;
     const ErrorCode error = group->check_member(request.member_id, request.group_instance_id);
     if (error != ErrorCode::kNone) return error;
@@ -37,9 +37,9 @@ wire::SyncGroupResponse assignment_response(const ClassicGroup& group,
 
 void ClassicGroups::sync(const wire::SyncGroupRequest& request, WaiterId waiter, coordinator::Now) {
     ClassicGroup* group = find_mutable(request.group_id);
-    const ErrorCode refusal = refusal_of_sync(group, request);
-    if (refusal != ErrorCode::kNone) {
-        effects_.replies.push_back({waiter, sync_error(refusal)});
+    const ErrorCode rejection = rejection_of_sync(group, request);
+    if (rejection != ErrorCode::kNone) {
+        effects_.replies.push_back({waiter, sync_error(rejection)});
         return;
     }
     ClassicMember& member = *group->find(request.member_id);

@@ -55,7 +55,7 @@ MemberMetadata classic_metadata(MemberMetadata metadata, const wire::JoinGroupRe
     return metadata;
 }
 
-coordinator::Outcome<wire::JoinGroupResponse> refuse_join(ErrorCode error,
+coordinator::Outcome<wire::JoinGroupResponse> reject_join(ErrorCode error,
                                                           std::string member = {}) {
     return {.response = {.error_code = error,
                          .generation_id = -1,
@@ -104,12 +104,12 @@ ConsumerGroups::Outcome<wire::JoinGroupResponse> ConsumerGroups::join(
     const bool is_unknown = request.member_id.empty();
     const std::string member = is_unknown ? draw_member_id() : request.member_id;
     if (const auto error = admit_classic(draft, request, member); error != ErrorCode::kNone) {
-        return refuse_join(error);
+        return reject_join(error);
     }
     const auto subscription = decode_subscription(request.protocols.front().metadata);
-    if (!subscription) return refuse_join(ErrorCode::kInconsistentGroupProtocol);
+    if (!subscription) return reject_join(ErrorCode::kInconsistentGroupProtocol);
     if (is_unknown && !request.group_instance_id && origin.version >= kFirstWithKnownMemberId) {
-        return refuse_join(ErrorCode::kMemberIdRequired, member);
+        return reject_join(ErrorCode::kMemberIdRequired, member);
     }
 
     const ConsumerMember* replaced = is_unknown ? draft.group().find(member) : nullptr;
@@ -117,7 +117,7 @@ ConsumerGroups::Outcome<wire::JoinGroupResponse> ConsumerGroups::join(
     const auto change = store_metadata(
         draft, member,
         classic_metadata(metadata_of(draft.group(), member), request, *subscription, origin));
-    if (!change) return refuse_join(change.error());
+    if (!change) return reject_join(change.error());
     const auto owned = to_subscription(*subscription, {}, "").owned_partitions;
     std::int32_t epoch = kJoinEpoch;
     if (replaces_modern && settings_.may_downgrade && has_only_classic_members(draft.group())) {

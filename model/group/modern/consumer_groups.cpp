@@ -55,7 +55,7 @@ DescribedMember described(const std::string& id, const ConsumerMember& member,
 
 // Minimum time between two resolutions of a group's expressions.
 // Source: REGEX_BATCH_REFRESH_MIN_INTERVAL_MS.
-constexpr std::int64_t kLeastRefreshInterval_ms = 10'000;
+constexpr std::int64_t kMinRefreshInterval_ms = 10'000;
 
 }  // namespace
 
@@ -64,7 +64,7 @@ const ConsumerGroup* ConsumerGroups::find(const std::string& group) const {
     return found == groups_.end() ? nullptr : &*found->second;
 }
 
-std::vector<coordinator::Record> ConsumerGroups::erase(const std::string& group) const {
+std::vector<coordinator::CoordinatorRecord> ConsumerGroups::erase(const std::string& group) const {
     GroupDraft draft(groups_.at(group));
     erase_group(draft);
     return draft.take_records();
@@ -210,7 +210,7 @@ void ConsumerGroups::on_metadata(const metadata::MetadataImage& image) {
 }
 
 template <class Key, class Value>
-bool ConsumerGroups::replay_as(const coordinator::Record& record) {
+bool ConsumerGroups::replay_as(const coordinator::CoordinatorRecord& record) {
     if (coordinator::type_of(record.key) != Key::kRecordId) return false;
     const auto key = coordinator::decode_key<Key>(record.key);
     if (!key) return true;
@@ -231,7 +231,7 @@ bool ConsumerGroups::replay_as(const coordinator::Record& record) {
     return true;
 }
 
-bool ConsumerGroups::replay(const coordinator::Record& record) {
+bool ConsumerGroups::replay(const coordinator::CoordinatorRecord& record) {
     return replay_as<wire::ConsumerGroupCurrentMemberAssignmentKey,
                      wire::ConsumerGroupCurrentMemberAssignmentValue>(record) ||
            replay_as<wire::ConsumerGroupMemberMetadataKey, wire::ConsumerGroupMemberMetadataValue>(
@@ -282,7 +282,7 @@ void ConsumerGroups::maybe_resolve_expressions(const ConsumerGroup& group,
     if (!resolved.empty()) {
         const auto& last = resolved.begin()->second;  // All are resolved together.
         const std::int64_t age_ms = now.wall_ms - last.timestamp;
-        if (age_ms <= kLeastRefreshInterval_ms) return;
+        if (age_ms <= kMinRefreshInterval_ms) return;
         const bool has_all = resolved.size() == group.expression_subscribers().size();
         const bool is_old = sim::Duration::milliseconds(age_ms) > settings_.regex_refresh_interval;
         if (has_all && !is_old && last.version >= newest_topic_offset_) return;

@@ -14,7 +14,7 @@
 #include "model/coordinator/outcome.h"
 #include "model/coordinator/record.h"
 #include "model/coordinator/timers.h"
-#include "model/facts/group.h"
+#include "model/events/group.h"
 #include "model/group/modern/consumer_group.h"
 #include "model/group/modern/group_changes.h"
 #include "model/group/modern/subscription.h"
@@ -95,7 +95,7 @@ public:
     wire::ConsumerGroupDescribeResponse::Group describe(const std::string& group) const;
     /// Returns the tombstones of a group that is deleted or converted to the classic protocol.
     /// Requires: there is such a group.
-    std::vector<coordinator::Record> erase(const std::string& group) const;
+    std::vector<coordinator::CoordinatorRecord> erase(const std::string& group) const;
 
     // --- Members of the classic protocol: classic_members.cpp. Requires: there is such a group.
     // All requests are answered at once.
@@ -141,7 +141,7 @@ public:
     /// Updates the topics. Groups react at the next heartbeat of a member.
     void on_metadata(const metadata::MetadataImage& image);
     /// Applies a record. Returns false if it is not of a group of the new protocol.
-    bool replay(const coordinator::Record& record);
+    bool replay(const coordinator::CoordinatorRecord& record);
     /// Starts the timers of all members.
     void on_loaded(coordinator::Now now);
 
@@ -186,7 +186,7 @@ private:
     void resolve_expressions(GroupDraft& draft, coordinator::Now now) const;
 
     template <class Key, class Value>
-    bool replay_as(const coordinator::Record& record);
+    bool replay_as(const coordinator::CoordinatorRecord& record);
     std::string draw_member_id();
     wire::ErrorCode admit_classic(GroupDraft& draft, const wire::JoinGroupRequest& request,
                                   const std::string& member) const;

@@ -36,13 +36,17 @@ public:
     }
 
     /// Writes a record that belongs to the same log, but not to this group.
-    void write_beside(coordinator::Record record) { records_.push_back(std::move(record)); }
+    void write_beside(coordinator::CoordinatorRecord record) {
+        records_.push_back(std::move(record));
+    }
 
-    std::vector<coordinator::Record> take_records() { return std::exchange(records_, {}); }
+    std::vector<coordinator::CoordinatorRecord> take_records() {
+        return std::exchange(records_, {});
+    }
 
 private:
     metadata::Shared<ConsumerGroup> group_;
-    std::vector<coordinator::Record> records_;
+    std::vector<coordinator::CoordinatorRecord> records_;
 };
 
 // Functions that write the records of a group of the new protocol, one for each change.

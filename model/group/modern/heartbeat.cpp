@@ -37,7 +37,7 @@ Response::Assignment to_response(const PartitionEpochs& partitions) {
     return assignment;
 }
 
-coordinator::Outcome<Response> refuse(ErrorCode error) {
+coordinator::Outcome<Response> reject(ErrorCode error) {
     return {.response = {.error_code = error}};
 }
 
@@ -55,16 +55,16 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& reque
                                                             const ClassicGroupValue* classic) {
     // Reject invalid heartbeats and unknown members.
     if (const auto error = check_request(request, origin.version); error != ErrorCode::kNone) {
-        return refuse(error);
+        return reject(error);
     }
     const auto found = groups_.find(request.group_id);
     const bool is_new = found == groups_.end();
-    if (is_new && request.member_epoch != kJoinEpoch) return refuse(ErrorCode::kGroupIdNotFound);
+    if (is_new && request.member_epoch != kJoinEpoch) return reject(ErrorCode::kGroupIdNotFound);
     GroupDraft draft(is_new ? metadata::Shared(ConsumerGroup(request.group_id)) : found->second);
     if (request.member_epoch < kJoinEpoch) return leave_group(draft, request, now);
     if (classic) {
         auto upgraded = from_classic(request.group_id, *classic, topics_);
-        if (!upgraded || !may_upgrade(*classic)) return refuse(ErrorCode::kGroupIdNotFound);
+        if (!upgraded || !may_upgrade(*classic)) return reject(ErrorCode::kGroupIdNotFound);
         draft = std::move(*upgraded);
     }
 
@@ -72,16 +72,16 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& reque
     const bool is_full = std::cmp_greater_equal(draft.group().members().size(), settings_.max_size);
     const bool is_static = request.instance_id && draft.group().member_of(*request.instance_id);
     if (is_full && !is_static && !draft.group().find(member))
-        return refuse(ErrorCode::kGroupMaxSizeReached);
+        return reject(ErrorCode::kGroupMaxSizeReached);
     if (const auto error = admit(draft, request, member); error != ErrorCode::kNone) {
-        return refuse(error);
+        return reject(error);
     }
 
     // Update the member's subscription, and decide on its assignment.
     const ConsumerMember* known = draft.group().find(member);
     const PartitionEpochs assigned_before = known ? known->assignment.assigned : PartitionEpochs();
     const auto change = update_subscription(draft, request, member, origin);
-    if (!change) return refuse(change.error());
+    if (!change) return reject(change.error());
     if (is_new && !classic) write_first_epoch(draft);
     if (classic && !change->needs_assignment) {  // The assignment of the classic group stays.
         draft.write(wire::ConsumerGroupMetadataKey{.group_id = draft.id()},
@@ -103,7 +103,7 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::leave_group(GroupDraft& draft,
                                                               const Request& request,
                                                               coordinator::Now now) const {
     if (const auto error = group::leave(draft, request); error != ErrorCode::kNone) {
-        return refuse(error);
+        return reject(error);
     }
     if (request.member_epoch != kLeaveStaticEpoch) on_member_left(draft, now);
     return {.records = draft.take_records(),

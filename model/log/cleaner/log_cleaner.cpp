@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/log/cleaner/log_cleaning.h"
 #include "model/log/disk_files.h"
 #include "model/log/log_segment.h"

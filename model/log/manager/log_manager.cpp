@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "model/delay.h"
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "sim/process.h"
 
 namespace assize::model::log {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "model/facts/broker.h"
-#include "model/facts/log.h"
+#include "model/events/broker.h"
+#include "model/events/log.h"
 #include "model/log/manager/log_manager.h"
 #include "sim/host.h"
 #include "sim/numbers.h"

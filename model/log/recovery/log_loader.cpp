@@ -22,7 +22,7 @@ std::optional<Offset> base_of_file(std::string_view name) {
     return offset_of_file_name(name.substr(0, kOffsetDigits), "");
 }
 
-bool is_of_segment(std::string_view name) {
+bool concerns_segment(std::string_view name) {
     return std::ranges::any_of(LogSegment::kSuffixes, [&](std::string_view suffix) {
         return offset_of_file_name(name, suffix).has_value();
     });
@@ -79,7 +79,7 @@ private:
         const auto end = TRY(cleaned->read_end(fiber));
         const Offset replaced_end = std::max(end.value_or(base), next(base));
         for (const std::string& name : names_) {
-            if (!is_of_segment(name)) continue;
+            if (!concerns_segment(name)) continue;
             const Offset at = *base_of_file(name);
             if (at < base || at >= replaced_end) continue;
             TRY(folder_.disk().unlink(fiber, folder_.file(name)));

@@ -17,7 +17,7 @@
 #include "model/broker/node_authorizer.h"
 #include "model/broker/request_needs.h"
 #include "model/metadata/acls.h"
-#include "model/metadata/refused_responses.h"
+#include "model/metadata/rejected_responses.h"
 #include "model/node/controller/entry_rights.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
@@ -45,22 +45,22 @@ using wire::ErrorCode;
 // 0: the voters are those of `controller.quorum.voters`, and cannot be changed (KIP-853).
 
 template <class Response>
-Response refuse_change(wire::ErrorCode error, std::string_view message) {
+Response reject_change(wire::ErrorCode error, std::string_view message) {
     return {.error_code = error, .error_message = std::string(message)};
 }
 
 /// Rejects either request after the common checks of the cluster id and the voter.
 template <class Response, class Request>
-Response refuse_voter(std::string_view cluster_id, const Request& request) {
+Response reject_voter(std::string_view cluster_id, const Request& request) {
     if (request.cluster_id && *request.cluster_id != cluster_id) {
-        return refuse_change<Response>(wire::ErrorCode::kInconsistentClusterId,
+        return reject_change<Response>(wire::ErrorCode::kInconsistentClusterId,
                                        "The cluster has another id.");
     }
     if (request.voter_id < 0 || request.voter_directory_id.is_zero()) {
-        return refuse_change<Response>(wire::ErrorCode::kInvalidRequest,
+        return reject_change<Response>(wire::ErrorCode::kInvalidRequest,
                                        "The request names no voter with a directory.");
     }
-    return refuse_change<Response>(wire::ErrorCode::kUnsupportedVersion,
+    return reject_change<Response>(wire::ErrorCode::kUnsupportedVersion,
                                    "Voters can only change from kraft.version 1 on.");
 }
 
@@ -69,11 +69,11 @@ Response refuse_voter(std::string_view cluster_id, const Request& request) {
 wire::AddRaftVoterResponse on_add_raft_voter(sim::Fiber&, ControllerServices& node,
                                              const rpc::RequestContext&,
                                              const wire::AddRaftVoterRequest& request) {
-    auto response = refuse_voter<wire::AddRaftVoterResponse>(node.setup.cluster_id, request);
+    auto response = reject_voter<wire::AddRaftVoterResponse>(node.setup.cluster_id, request);
     const bool has_address = std::ranges::any_of(
         request.listeners, [](const auto& each) { return each.name == kControllerListener; });
     if (response.error_code == wire::ErrorCode::kUnsupportedVersion && !has_address) {
-        return refuse_change<wire::AddRaftVoterResponse>(
+        return reject_change<wire::AddRaftVoterResponse>(
             wire::ErrorCode::kInvalidRequest, "The request has no address for controllers.");
     }
     return response;
@@ -83,20 +83,20 @@ wire::AddRaftVoterResponse on_add_raft_voter(sim::Fiber&, ControllerServices& no
 wire::RemoveRaftVoterResponse on_remove_raft_voter(sim::Fiber&, ControllerServices& node,
                                                    const rpc::RequestContext&,
                                                    const wire::RemoveRaftVoterRequest& request) {
-    return refuse_voter<wire::RemoveRaftVoterResponse>(node.setup.cluster_id, request);
+    return reject_voter<wire::RemoveRaftVoterResponse>(node.setup.cluster_id, request);
 }
 
 /// Codes: kControllerIdNotRegistered; kInvalidRequest, since all controllers are voters.
 wire::UnregisterControllerResponse on_unregister_controller(
     sim::Fiber&, ControllerServices& node, const rpc::RequestContext&,
     const wire::UnregisterControllerRequest& request) {
-    using Refused = wire::UnregisterControllerResponse;
+    using Rejected = wire::UnregisterControllerResponse;
     if (!node.setup.voters.contains(BrokerId(request.controller_id))) {
-        return refuse_change<Refused>(wire::ErrorCode::kControllerIdNotRegistered,
-                                      "No controller is registered with that id.");
+        return reject_change<Rejected>(wire::ErrorCode::kControllerIdNotRegistered,
+                                       "No controller is registered with that id.");
     }
-    return refuse_change<Refused>(wire::ErrorCode::kInvalidRequest,
-                                  "The controller is a voter of the quorum.");
+    return reject_change<Rejected>(wire::ErrorCode::kInvalidRequest,
+                                   "The controller is a voter of the quorum.");
 }
 
 // Timeout for committing a decision, if the request has none.
@@ -205,7 +205,7 @@ wire::DescribeQuorumResponse on_describe_quorum(sim::Fiber& fiber, ControllerSer
 wire::DescribeAclsResponse on_list_acls(sim::Fiber&, ControllerServices& node,
                                         const rpc::RequestContext&,
                                         const wire::DescribeAclsRequest& request) {
-    if (!node.authorizer) return metadata::refused(request, metadata::no_authorizer());
+    if (!node.authorizer) return metadata::rejected(request, metadata::no_authorizer());
     return metadata::describe_acls(*node.controller.committed_image().acls, request);
 }
 
@@ -215,18 +215,18 @@ typename Request::Response with_rights(sim::Fiber& fiber, ControllerServices& no
                                        const rpc::RequestContext& context, const Request& request) {
     if (!node.authorizer) return handle(fiber, node, context, request);
     if (!node.authorizer->is_ready_for(context.principal)) {
-        return metadata::refused(
+        return metadata::rejected(
             request, {ErrorCode::kUnknownServerError, "The authorizer has not loaded its ACLs."});
     }
     constexpr RequestNeeds kNeeds = *needs_at_controller(Request::kApiKey);
     const Rights rights = node.rights(context);
     if (const ErrorCode error = denial_of_request(rights, kNeeds, request);
         error != ErrorCode::kNone) {
-        return metadata::refused(request, {error, "Cluster authorization failed."});
+        return metadata::rejected(request, {error, "Cluster authorization failed."});
     }
     if constexpr (kNeeds.in_handler[0].is_used()) {
         const EntryRights entries{rights, {node.controller.latest_image(), node.setup.config}};
-        return entries.answer(
+        return entries.respond(
             request, [&](const Request& allowed) { return handle(fiber, node, context, allowed); });
     } else {
         return handle(fiber, node, context, request);
@@ -248,14 +248,14 @@ struct EmbeddedRequest {
     wire::Reader body;
 };
 
-wire::EnvelopeResponse refused(ErrorCode error) {
+wire::EnvelopeResponse rejected(ErrorCode error) {
     return {.error_code = error};
 }
 
 template <class Request>
-wire::EnvelopeResponse answer(const rpc::RequestContext& context,
-                              const typename Request::Response& response) {
-    if (is_not_controller_error(response)) return refused(ErrorCode::kNotController);
+wire::EnvelopeResponse respond(const rpc::RequestContext& context,
+                               const typename Request::Response& response) {
+    if (is_not_controller_error(response)) return rejected(ErrorCode::kNotController);
     const std::vector<std::byte> frame =
         wire::encode_response(context.header.correlation_id, context.header.api_version, response);
     return {.response_data =
@@ -266,8 +266,8 @@ template <class Request, auto handle>
 wire::EnvelopeResponse respond_to_embedded(sim::Fiber& fiber, ControllerServices& node,
                                            EmbeddedRequest& enclosed) {
     const auto request = read_request<Request>(enclosed.context, enclosed.body);
-    if (!request) return refused(ErrorCode::kInvalidRequest);
-    return answer<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
+    if (!request) return rejected(ErrorCode::kInvalidRequest);
+    return response<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
 }
 
 /// An API that can be sent in an envelope, and the function that opens it.
@@ -322,14 +322,14 @@ std::optional<security::Principal> principal_in(const wire::EnvelopeRequest& env
 wire::EnvelopeResponse on_envelope(sim::Fiber& fiber, ControllerServices& node,
                                    const rpc::RequestContext& context,
                                    const wire::EnvelopeRequest& envelope) {
-    if (!node.controller.is_active()) return refused(ErrorCode::kNotController);
+    if (!node.controller.is_active()) return rejected(ErrorCode::kNotController);
     wire::Reader reader(envelope.request_data);
     auto header = wire::decode_request_header(reader);
-    if (!header) return refused(ErrorCode::kInvalidRequest);
+    if (!header) return rejected(ErrorCode::kInvalidRequest);
     const auto row = std::ranges::find(kEnclosed, header->api_key, &EmbeddedRequestRow::key);
-    if (row == std::end(kEnclosed)) return refused(ErrorCode::kInvalidRequest);
+    if (row == std::end(kEnclosed)) return rejected(ErrorCode::kInvalidRequest);
     const auto principal = principal_in(envelope, context.principal);
-    if (!principal) return refused(ErrorCode::kPrincipalDeserializationFailure);
+    if (!principal) return rejected(ErrorCode::kPrincipalDeserializationFailure);
     EmbeddedRequest enclosed{{.header = std::move(*header),
                               .peer = context.peer,
                               .message = context.message,

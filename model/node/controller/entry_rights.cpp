@@ -15,13 +15,13 @@ namespace {
 
 using wire::ErrorCode;
 
-template <class Answer>
-Answer& add_denial(std::vector<Answer>& answers,
-                   ErrorCode code = ErrorCode::kTopicAuthorizationFailed) {
-    Answer& answer = answers.emplace_back();
-    answer.error_code = code;
-    answer.error_message = "Authorization failed.";
-    return answer;
+template <class Response>
+Response& add_denial(std::vector<Response>& responses,
+                     ErrorCode code = ErrorCode::kTopicAuthorizationFailed) {
+    Response& response = responses.emplace_back();
+    response.error_code = code;
+    response.error_message = "Authorization failed.";
+    return response;
 }
 
 /// Removes the topics without that right, and returns their names. A topic that is listed twice
@@ -54,19 +54,19 @@ typename Request::Response alter_allowed(const Rights& rights, Request request,
             : type == Type::kGroup ? denial_of(rights, kAlter, ResourceType::kGroup, name)
                                    : denial_of(rights, kAlter, ResourceType::kCluster);
         if (denial == ErrorCode::kNone) return false;
-        auto& answer = add_denial(denied.responses, denial);
-        answer.resource_type = resource.resource_type;
-        answer.resource_name = name;
+        auto& reply = add_denial(denied.responses, denial);
+        reply.resource_type = resource.resource_type;
+        reply.resource_name = name;
         return true;
     });
     typename Request::Response response = decide(request);
-    for (auto& answer : denied.responses) response.responses.push_back(std::move(answer));
+    for (auto& reply : denied.responses) response.responses.push_back(std::move(reply));
     return response;
 }
 
 }  // namespace
 
-wire::CreateTopicsResponse EntryRights::answer(
+wire::CreateTopicsResponse EntryRights::respond(
     wire::CreateTopicsRequest request, const Decide<wire::CreateTopicsRequest>& decide) const {
     constexpr auto kCreate = AclOperation::kCreate;
     std::vector<std::string> denied;
@@ -91,7 +91,7 @@ wire::CreateTopicsResponse EntryRights::answer(
     return response;
 }
 
-wire::DeleteTopicsResponse EntryRights::answer(
+wire::DeleteTopicsResponse EntryRights::respond(
     wire::DeleteTopicsRequest request, const Decide<wire::DeleteTopicsRequest>& decide) const {
     using enum AclOperation;
     if (!view.config.delete_topic_enable ||
@@ -111,20 +111,20 @@ wire::DeleteTopicsResponse EntryRights::answer(
             (!topic || rights.allows(kDelete, ResourceType::kTopic, name))) {
             return false;
         }
-        auto& answer = add_denial(denied.responses);
-        answer.name = describes ? name : given;
-        answer.topic_id = id;
+        auto& reply = add_denial(denied.responses);
+        reply.name = describes ? name : given;
+        reply.topic_id = id;
         return true;
     };
     std::erase_if(request.topic_names, [&](const auto& name) { return is_denied(name, Uuid()); });
     std::erase_if(request.topics,
                   [&](const auto& topic) { return is_denied(topic.name, topic.topic_id); });
     wire::DeleteTopicsResponse response = decide(request);
-    for (auto& answer : denied.responses) response.responses.push_back(std::move(answer));
+    for (auto& reply : denied.responses) response.responses.push_back(std::move(reply));
     return response;
 }
 
-wire::CreatePartitionsResponse EntryRights::answer(
+wire::CreatePartitionsResponse EntryRights::respond(
     wire::CreatePartitionsRequest request,
     const Decide<wire::CreatePartitionsRequest>& decide) const {
     const auto denied = remove_denied(rights, AclOperation::kAlter, request.topics);
@@ -133,12 +133,12 @@ wire::CreatePartitionsResponse EntryRights::answer(
     return response;
 }
 
-wire::AlterConfigsResponse EntryRights::answer(
+wire::AlterConfigsResponse EntryRights::respond(
     wire::AlterConfigsRequest request, const Decide<wire::AlterConfigsRequest>& decide) const {
     return alter_allowed(rights, std::move(request), decide);
 }
 
-wire::IncrementalAlterConfigsResponse EntryRights::answer(
+wire::IncrementalAlterConfigsResponse EntryRights::respond(
     wire::IncrementalAlterConfigsRequest request,
     const Decide<wire::IncrementalAlterConfigsRequest>& decide) const {
     return alter_allowed(rights, std::move(request), decide);

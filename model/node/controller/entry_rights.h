@@ -24,17 +24,17 @@ struct EntryRights {
     const controller::ClusterView view;
 
     /// The response has the settings of a new topic only if they may be described.
-    wire::CreateTopicsResponse answer(wire::CreateTopicsRequest request,
-                                      const Decide<wire::CreateTopicsRequest>& decide) const;
+    wire::CreateTopicsResponse respond(wire::CreateTopicsRequest request,
+                                       const Decide<wire::CreateTopicsRequest>& decide) const;
     /// The response reveals the name or the absence of a topic only if it may be described.
-    wire::DeleteTopicsResponse answer(wire::DeleteTopicsRequest request,
-                                      const Decide<wire::DeleteTopicsRequest>& decide) const;
-    wire::CreatePartitionsResponse answer(
+    wire::DeleteTopicsResponse respond(wire::DeleteTopicsRequest request,
+                                       const Decide<wire::DeleteTopicsRequest>& decide) const;
+    wire::CreatePartitionsResponse respond(
         wire::CreatePartitionsRequest request,
         const Decide<wire::CreatePartitionsRequest>& decide) const;
-    wire::AlterConfigsResponse answer(wire::AlterConfigsRequest request,
-                                      const Decide<wire::AlterConfigsRequest>& decide) const;
-    wire::IncrementalAlterConfigsResponse answer(
+    wire::AlterConfigsResponse respond(wire::AlterConfigsRequest request,
+                                       const Decide<wire::AlterConfigsRequest>& decide) const;
+    wire::IncrementalAlterConfigsResponse respond(
         wire::IncrementalAlterConfigsRequest request,
         const Decide<wire::IncrementalAlterConfigsRequest>& decide) const;
 };

@@ -11,7 +11,7 @@ namespace assize::model::broker {
 
 /// The process of one ZooKeeper server, through all its incarnations.
 struct ZooKeeperNode {
-    zookeeper::zab::Options options;
+    zookeeper::zab::PeerOptions options;
     sim::Duration start_up = sim::Duration::zero();
     zookeeper::ServerView* view = nullptr;  // Null if the server is not running.
 

@@ -88,8 +88,8 @@ std::vector<std::byte> gzip_compress(std::span<const std::byte> bytes,
 }
 
 Unpacked gzip_decompress(std::span<const std::byte> bytes, std::size_t limit) {
-    constexpr std::size_t kMost = std::numeric_limits<std::int32_t>::max();
-    if (bytes.size() > kMost || limit >= kMost) return sim::Failure(CompressionError::kTooLarge);
+    constexpr std::size_t kMax = std::numeric_limits<std::int32_t>::max();
+    if (bytes.size() > kMax || limit >= kMax) return sim::Failure(CompressionError::kTooLarge);
     static thread_local Inflater inflater;
     return inflater.unpack(bytes, limit);
 }

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "model/facts/zab.h"
+#include "model/events/zab.h"
 #include "sim/invariant.h"
 
 namespace assize::model::zookeeper::zab {
@@ -20,7 +20,7 @@ std::string snapshot_name(Zxid zxid) {
 
 }  // namespace
 
-Database::Database(sim::Fiber& fiber, const Options& options, StateMachine& machine,
+Database::Database(sim::Fiber& fiber, const PeerOptions& options, StateMachine& machine,
                    DataDirectory& directory, const Tracer& tracer)
     : options_(options),
       machine_(machine),

@@ -32,7 +32,7 @@ public:
         std::optional<RequestId> request;  // Passed to StateMachine::apply().
     };
 
-    Database(sim::Fiber& fiber, const Options& options, StateMachine& machine,
+    Database(sim::Fiber& fiber, const PeerOptions& options, StateMachine& machine,
              DataDirectory& directory, const Tracer& tracer);
 
     /// Restores the newest valid snapshot, and reads the epochs and the log. Must be called first.
@@ -82,7 +82,7 @@ private:
     void remove_snapshot(sim::Fiber& fiber, Zxid zxid);
     std::int64_t draw_snapshot_interval();
 
-    const Options& options_;
+    const PeerOptions& options_;
     StateMachine& machine_;
     DataDirectory& directory_;
     const Tracer& tracer_;

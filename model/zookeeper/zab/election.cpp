@@ -16,15 +16,15 @@ constexpr sim::Duration kElectionConnectTimeout = sim::Duration::seconds(5);
 
 }  // namespace
 
-Election::Election(sim::Fiber& fiber, const Member& member)
+FastLeaderElection::FastLeaderElection(sim::Fiber& fiber, const Member& member)
     : member_(member),
       vote_{member.database.current_epoch(), member.database.last(), member.options.id},
       listener_(listen(fiber, kElectionPort)),
       tasks_(fiber) {
-    accept_servers(member_, listener_, tasks_, std::bind_front(&Election::receive, this));
+    accept_servers(member_, listener_, tasks_, std::bind_front(&FastLeaderElection::receive, this));
 }
 
-ServerId Election::look_for_leader(sim::Fiber& fiber) {
+ServerId FastLeaderElection::look_for_leader(sim::Fiber& fiber) {
     const Vote own{member_.database.current_epoch(), member_.database.last(), member_.options.id};
     if (member_.quorum() == 1) return own.leader;
     state_ = PacketType::kLooking;
@@ -67,7 +67,7 @@ ServerId Election::look_for_leader(sim::Fiber& fiber) {
     return vote_.leader;
 }
 
-void Election::on_looking(const Notification& notification, const Vote& own) {
+void FastLeaderElection::on_looking(const Notification& notification, const Vote& own) {
     settled_.erase(notification.from);
     if (notification.round < round_) return notify(notification.from);
     if (notification.round > round_) {
@@ -82,7 +82,7 @@ void Election::on_looking(const Notification& notification, const Vote& own) {
     of_round_.insert_or_assign(notification.from, notification);
 }
 
-bool Election::on_settled(const Notification& notification) {
+bool FastLeaderElection::on_settled(const Notification& notification) {
     if (notification.round == round_) of_round_.insert_or_assign(notification.from, notification);
     settled_.insert_or_assign(notification.from, notification);
 
@@ -98,12 +98,12 @@ bool Election::on_settled(const Notification& notification) {
     return true;
 }
 
-std::size_t Election::supporters(const Notifications& notifications, ServerId leader) {
+std::size_t FastLeaderElection::supporters(const Notifications& notifications, ServerId leader) {
     return static_cast<std::size_t>(std::ranges::count(
         notifications, leader, [](const auto& entry) { return entry.second.vote.leader; }));
 }
 
-bool Election::has_quorum() const {
+bool FastLeaderElection::has_quorum() const {
     std::size_t agreeing = 1;
     for (const auto& [server, notification] : of_round_) {
         // A follower of another server counts only once that server says that it leads.
@@ -114,13 +114,13 @@ bool Election::has_quorum() const {
     return agreeing >= member_.quorum();
 }
 
-void Election::notify_all() {
+void FastLeaderElection::notify_all() {
     for (const sim::HostId host : member_.options.servers) {
         if (const auto server = member_.server_at(host)) notify(*server);
     }
 }
 
-void Election::notify(ServerId server) {
+void FastLeaderElection::notify(ServerId server) {
     if (!state_) return;
     if (const auto channel = channels_.find(server); channel != channels_.end()) {
         channel->second->link.send({.type = *state_,
@@ -133,7 +133,7 @@ void Election::notify(ServerId server) {
     }
 }
 
-void Election::close_silent_channels(sim::MonotonicInstant now) {
+void FastLeaderElection::close_silent_channels(sim::MonotonicInstant now) {
     std::erase_if(channels_, [&](const auto& entry) {
         const bool silent = now - entry.second->heard_at > kElectionConnectTimeout;
         if (silent) entry.second->link.close();
@@ -141,15 +141,15 @@ void Election::close_silent_channels(sim::MonotonicInstant now) {
     });
 }
 
-void Election::connect(sim::Fiber& fiber, ServerId server) {
+void FastLeaderElection::connect(sim::Fiber& fiber, ServerId server) {
     auto connection = fiber.process().simulation().network().connect(
         fiber, {member_.host_of(server), kElectionPort}, fiber.after(kElectionConnectTimeout));
     connecting_.erase(server);
     if (connection) receive(fiber, server, std::move(*connection));
 }
 
-void Election::receive(sim::Fiber& fiber, ServerId server, sim::Connection connection) {
-    Channel channel{Link(fiber, std::move(connection)), fiber.now()};
+void FastLeaderElection::receive(sim::Fiber& fiber, ServerId server, sim::Connection connection) {
+    Channel channel{PeerLink(fiber, std::move(connection)), fiber.now()};
     const Registration<Channel> registration(channels_, server, channel);
     notify(server);
     while (const auto packet = channel.link.receive(fiber, sim::Deadline::never())) {

@@ -20,10 +20,10 @@ namespace assize::model::zookeeper::zab {
 /// Source: ZooKeeper 3.8, FastLeaderElection and QuorumCnxManager.
 /// Departs: two servers use their newest connection, whichever of them opened it. A looking server
 /// repeats its vote at least every 3.2 s, not 60 s, and replaces connections that are silent.
-class Election {
+class FastLeaderElection {
 public:
     /// Listens on kElectionPort. Requires: the port is free.
-    Election(sim::Fiber& fiber, const Member& member);
+    FastLeaderElection(sim::Fiber& fiber, const Member& member);
 
     /// Returns the leader, which may be this server.
     ServerId look_for_leader(sim::Fiber& fiber);
@@ -46,7 +46,7 @@ private:
         Vote vote;
     };
     struct Channel {
-        Link link;
+        PeerLink link;
         sim::MonotonicInstant heard_at;
     };
     using Notifications = std::map<ServerId, Notification>;

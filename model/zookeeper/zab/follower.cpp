@@ -101,7 +101,7 @@ ZabReason Follower::replicate(sim::Fiber& fiber) {
                 link_.send({.type = PacketType::kPing, .bytes = member_.machine.ping_reply()});
                 break;
             case PacketType::kRevalidate:
-            case PacketType::kSync: member_.on_answer(*packet); break;
+            case PacketType::kSync: member_.on_response(*packet); break;
             default: return ZabReason::kBadPacket;
         }
     }

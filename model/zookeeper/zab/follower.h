@@ -35,7 +35,7 @@ private:
     Database& database_;
     const ServerId leader_;
     bool synchronized_ = false;  // NEWLEADER was acknowledged.
-    Link link_;
+    PeerLink link_;
 };
 
 }  // namespace assize::model::zookeeper::zab

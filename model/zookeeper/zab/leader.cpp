@@ -83,8 +83,8 @@ void Leader::ping(sim::MonotonicInstant now) {
 }
 
 void Leader::serve(sim::Fiber& fiber, ServerId server, sim::Connection connection) {
-    Learner learner{Link(fiber, std::move(connection))};
-    Link& link = learner.link;
+    Learner learner{PeerLink(fiber, std::move(connection))};
+    PeerLink& link = learner.link;
     if (const auto old = learners_.find(server); old != learners_.end()) old->second->link.close();
     const Registration<Learner> registration(learners_, server, learner);
     std::erase_if(pending_syncs_, [&](const PendingSync& sync) { return sync.server == server; });
@@ -113,7 +113,7 @@ void Leader::serve(sim::Fiber& fiber, ServerId server, sim::Connection connectio
     }
 }
 
-std::optional<Packet> Leader::discover(sim::Fiber& fiber, ServerId server, Link& link) {
+std::optional<Packet> Leader::discover(sim::Fiber& fiber, ServerId server, PeerLink& link) {
     const auto info = expect(fiber, link, PacketType::kFollowerInfo);
     if (!info) return std::nullopt;
     accepted_epochs_.insert_or_assign(server, info->epoch);
@@ -135,7 +135,7 @@ std::optional<Packet> Leader::discover(sim::Fiber& fiber, ServerId server, Link&
     return ack;
 }
 
-void Leader::send_history(ServerId server, Link& link, const Packet& ack_epoch) {
+void Leader::send_history(ServerId server, PeerLink& link, const Packet& ack_epoch) {
     const Zxid follower_last = ack_epoch.zxid;
     const std::optional<Zxid> common = database_.floor(follower_last);
     // The second condition fails only if the ensemble has lost committed transactions.
@@ -169,7 +169,7 @@ void Leader::send_history(ServerId server, Link& link, const Packet& ack_epoch) 
     link.send({.type = PacketType::kNewLeader, .zxid = sent});
 }
 
-std::optional<Packet> Leader::expect(sim::Fiber& fiber, Link& link, PacketType type) {
+std::optional<Packet> Leader::expect(sim::Fiber& fiber, PeerLink& link, PacketType type) {
     const auto packet = link.receive(fiber, fiber.after(member_.init_timeout()));
     return packet && packet->type == type ? std::optional(*packet) : std::nullopt;
 }
@@ -191,12 +191,12 @@ void Leader::on_request(ServerId from, const Packet& packet) {
     if (packet.type == PacketType::kRequest) {
         member_.machine.on_request({from, RequestId(packet.number)}, packet.bytes);
     } else if (packet.type == PacketType::kRevalidate) {
-        answer(from, {.type = PacketType::kRevalidate,
-                      .number = packet.number,
-                      .bytes = member_.machine.on_question(from, packet.bytes)});
+        respond(from, {.type = PacketType::kRevalidate,
+                       .number = packet.number,
+                       .bytes = member_.machine.on_question(from, packet.bytes)});
     } else if (packet.type == PacketType::kSync) {
         pending_syncs_.push_back({database_.last(), from, packet.number});
-        answer_syncs();
+        respond_to_syncs();
     }
 }
 
@@ -220,23 +220,23 @@ void Leader::commit(Zxid committed) {
     }
     forward({.type = PacketType::kCommit, .zxid = committed});
     database_.apply(committed);
-    answer_syncs();
+    respond_to_syncs();
 }
 
 void Leader::emit_committed(Zxid zxid) const {
     member_.tracer.emit(ZabCommitted{member_.tracer.server(), epoch_->value(), zxid.value()}, zxid);
 }
 
-void Leader::answer_syncs() {
+void Leader::respond_to_syncs() {
     while (!pending_syncs_.empty() && pending_syncs_.front().after <= database_.last_applied()) {
         const PendingSync sync = pending_syncs_.front();
         pending_syncs_.pop_front();
-        answer(sync.server, {.type = PacketType::kSync, .number = sync.request});
+        respond(sync.server, {.type = PacketType::kSync, .number = sync.request});
     }
 }
 
-void Leader::answer(ServerId server, const Packet& packet) {
-    if (server == member_.options.id) return member_.on_answer(packet);
+void Leader::respond(ServerId server, const Packet& packet) {
+    if (server == member_.options.id) return member_.on_response(packet);
     if (const auto learner = learners_.find(server); learner != learners_.end()) {
         learner->second->link.send(packet);
     }

@@ -33,7 +33,7 @@ public:
 private:
     /// The connection of a follower.
     struct Learner {
-        Link link;
+        PeerLink link;
         bool forwarding = false;  // It has been sent the history, and gets all later proposals.
         bool up_to_date = false;  // It has been sent UPTODATE.
         /// A proposal that it must acknowledge within syncLimit, and the start of that time.
@@ -54,9 +54,9 @@ private:
     // --- The fiber of each follower.
     void serve(sim::Fiber& fiber, ServerId server, sim::Connection connection);
     /// Returns the follower's ACKEPOCH once discovery has ended. Returns none if it failed.
-    std::optional<Packet> discover(sim::Fiber& fiber, ServerId server, Link& link);
-    void send_history(ServerId server, Link& link, const Packet& ack_epoch);
-    std::optional<Packet> expect(sim::Fiber& fiber, Link& link, PacketType type);
+    std::optional<Packet> discover(sim::Fiber& fiber, ServerId server, PeerLink& link);
+    void send_history(ServerId server, PeerLink& link, const Packet& ack_epoch);
+    std::optional<Packet> expect(sim::Fiber& fiber, PeerLink& link, PacketType type);
     template <class Predicate>
     bool wait_until(sim::Fiber& fiber, Predicate holds) {
         return changed_.wait_until(fiber, fiber.after(member_.init_timeout()), holds);
@@ -67,8 +67,8 @@ private:
     void on_ack(ServerId from, Zxid zxid);
     void commit(Zxid committed);
     void emit_committed(Zxid zxid) const;
-    void answer_syncs();
-    void answer(ServerId server, const Packet& packet);
+    void respond_to_syncs();
+    void respond(ServerId server, const Packet& packet);
     void forward(const Packet& packet);
 
     Member& member_;

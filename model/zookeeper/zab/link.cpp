@@ -13,18 +13,18 @@ constexpr std::size_t kPacketBytesMax = std::size_t{1} << 30;  // A snapshot is 
 
 }  // namespace
 
-Link::Link(sim::Fiber& fiber, sim::Connection connection)
+PeerLink::PeerLink(sim::Fiber& fiber, sim::Connection connection)
     : connection_(std::move(connection)), reader_(kPacketBytesMax), sender_(fiber) {
     sender_.spawn([this](sim::Fiber& sending) { send_queued(sending); });
 }
 
-void Link::send(const Packet& packet) {
+void PeerLink::send(const Packet& packet) {
     if (closed_) return;
     queued_.push_back(encode_packet(packet));
     has_queued_.notify_one();
 }
 
-sim::Result<Packet, ZabReason> Link::receive(sim::Fiber& fiber, sim::Deadline deadline) {
+sim::Result<Packet, ZabReason> PeerLink::receive(sim::Fiber& fiber, sim::Deadline deadline) {
     const auto frame = reader_.next(fiber, connection_, deadline);
     if (closed_) return sim::Failure(ZabReason::kConnectionLost);
     if (frame) {
@@ -37,12 +37,12 @@ sim::Result<Packet, ZabReason> Link::receive(sim::Fiber& fiber, sim::Deadline de
     return sim::Failure(ZabReason::kBadPacket);
 }
 
-void Link::close() {
+void PeerLink::close() {
     closed_ = true;
     connection_.close();
 }
 
-void Link::send_queued(sim::Fiber& fiber) {
+void PeerLink::send_queued(sim::Fiber& fiber) {
     for (;;) {
         while (queued_.empty()) has_queued_.wait(fiber);
         std::vector<std::byte> frame = std::move(queued_.front());

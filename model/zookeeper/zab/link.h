@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "model/facts/zab.h"
+#include "model/events/zab.h"
 #include "model/rpc/frame_reader.h"
 #include "model/zookeeper/zab/member.h"
 #include "model/zookeeper/zab/packet.h"
@@ -19,9 +19,9 @@
 namespace assize::model::zookeeper::zab {
 
 /// A connection between two servers. One fiber creates, reads and destroys it; any may send.
-class Link {
+class PeerLink {
 public:
-    Link(sim::Fiber& fiber, sim::Connection connection);
+    PeerLink(sim::Fiber& fiber, sim::Connection connection);
 
     /// Queues a packet. It is lost if the connection ends.
     void send(const Packet& packet);

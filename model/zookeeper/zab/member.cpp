@@ -7,7 +7,7 @@
 
 namespace assize::model::zookeeper::zab {
 
-Member::Member(sim::Fiber& fiber, Options settings, StateMachine& state_machine)
+Member::Member(sim::Fiber& fiber, PeerOptions settings, StateMachine& state_machine)
     : options(std::move(settings)),
       machine(state_machine),
       tracer(fiber, options.id),
@@ -38,7 +38,7 @@ void Member::enter(ZabPhase phase, ServerId leader) {
                         .reason = elected ? ZabReason::kElected : ZabReason::kPhaseCompleted},
         epoch);
     if (phase != ZabPhase::kBroadcast) return;
-    role = leads ? Role::kLeader : Role::kFollower;
+    role = leads ? PeerRole::kLeader : PeerRole::kFollower;
     machine.on_serving(*role);
 }
 
@@ -55,11 +55,11 @@ void Member::start_looking(ZabReason reason) {
     if (std::exchange(role, std::nullopt)) machine.on_stopped_serving();
 }
 
-void Member::on_answer(const Packet& answer) {
-    if (answer.type == PacketType::kSync) {
-        machine.on_synced(RequestId(answer.number));
+void Member::on_response(const Packet& response) {
+    if (response.type == PacketType::kSync) {
+        machine.on_synced(RequestId(response.number));
     } else {
-        machine.on_answer(RequestId(answer.number), answer.bytes);
+        machine.on_response(RequestId(response.number), response.bytes);
     }
 }
 

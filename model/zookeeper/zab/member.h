@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "model/facts/zab.h"
+#include "model/events/zab.h"
 #include "model/zookeeper/zab/database.h"
 #include "model/zookeeper/zab/packet.h"
 
@@ -23,7 +23,7 @@ class Leader;
 
 /// The state of a server that lasts through elections.
 struct Member {
-    Member(sim::Fiber& fiber, Options settings, StateMachine& state_machine);
+    Member(sim::Fiber& fiber, PeerOptions settings, StateMachine& state_machine);
 
     std::size_t quorum() const { return options.servers.size() / 2 + 1; }
     sim::HostId host_of(ServerId server) const;
@@ -37,15 +37,15 @@ struct Member {
     /// Stops serving, and enters the election.
     void start_looking(ZabReason reason);
     /// Passes the leader's kRevalidate or kSync to the state machine.
-    void on_answer(const Packet& answer);
+    void on_response(const Packet& response);
 
-    const Options options;
+    const PeerOptions options;
     StateMachine& machine;
     const Tracer tracer;
     DataDirectory directory;
     Database database;
 
-    std::optional<Role> role;            // Set while the server serves.
+    std::optional<PeerRole> role;        // Set while the server serves.
     Participant* participant = nullptr;  // Set while it leads or follows.
     Leader* leading = nullptr;           // Set while it leads.
 };

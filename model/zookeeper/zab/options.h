@@ -19,7 +19,7 @@ inline constexpr sim::Port kQuorumPort{2888};
 inline constexpr sim::Port kElectionPort{3888};
 
 /// The settings of one server, from `zoo.cfg` and `myid`.
-struct Options {
+struct PeerOptions {
     ServerId id{1};
     /// Hosts of all servers, this one included: server n is at index n - 1.
     std::vector<sim::HostId> servers = {};

@@ -18,7 +18,7 @@ constexpr sim::Duration kRejoinDelay = sim::Duration::milliseconds(200);
 
 void take_part(sim::Fiber& fiber, Member& member) {
     member.database.load(fiber);
-    Election election(fiber, member);
+    FastLeaderElection election(fiber, member);
     member.start_looking(ZabReason::kStarted);
     for (;;) {
         member.database.flush(fiber);
@@ -41,7 +41,7 @@ void send_to_leader(Member& member, PacketType type, RequestId request, wire::By
 
 }  // namespace
 
-Peer::Peer(sim::Fiber& fiber, Options options, StateMachine& machine)
+Peer::Peer(sim::Fiber& fiber, PeerOptions options, StateMachine& machine)
     : member_(std::make_unique<Member>(fiber, std::move(options), machine)) {}
 
 Peer::~Peer() = default;
@@ -59,7 +59,7 @@ void Peer::run(sim::Fiber& fiber) {
     member.tracer.emit(ZabExited{member.tracer.server(), failure}, member.database.current_epoch());
 }
 
-std::optional<Role> Peer::role() const {
+std::optional<PeerRole> Peer::role() const {
     return member_->role;
 }
 

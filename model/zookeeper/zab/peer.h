@@ -23,7 +23,7 @@ struct Member;
 class Peer {
 public:
     /// Requires: `machine` is empty, and outlives the peer.
-    Peer(sim::Fiber& fiber, Options options, StateMachine& machine);
+    Peer(sim::Fiber& fiber, PeerOptions options, StateMachine& machine);
     ~Peer();
 
     /// Loads the disk, then takes part in the ensemble. Returns only after a disk error or a
@@ -31,7 +31,7 @@ public:
     void run(sim::Fiber& fiber);
 
     /// Returns none while the server does not serve.
-    std::optional<Role> role() const;
+    std::optional<PeerRole> role() const;
     /// Returns the zxid of the last transaction in the state machine.
     Zxid last_applied() const;
 
@@ -40,7 +40,7 @@ public:
     /// Passes a request to StateMachine::on_request() of the leader.
     void submit(RequestId request, wire::Bytes bytes);
     /// Passes a question to StateMachine::on_question() of the leader, and the answer to
-    /// on_answer() here: ZooKeeper's REVALIDATE.
+    /// on_response() here: ZooKeeper's REVALIDATE.
     void ask(RequestId request, wire::Bytes question);
     /// Requests a call of StateMachine::on_synced(): ZooKeeper's SYNC.
     void sync(RequestId request);

@@ -8,7 +8,7 @@
 
 namespace assize::model::zookeeper::zab {
 
-enum class Role : std::uint8_t { kFollower, kLeader };
+enum class PeerRole : std::uint8_t { kFollower, kLeader };
 
 /// The state that a Peer replicates, and the receiver of its notifications.
 ///
@@ -30,7 +30,7 @@ public:
     virtual bool restore(Zxid zxid, const wire::Bytes& snapshot) = 0;
 
     /// Called when the server may serve clients. A leader has applied its whole history by then.
-    virtual void on_serving(Role role) = 0;
+    virtual void on_serving(PeerRole role) = 0;
     /// Called when it must stop serving. Open requests, questions and syncs get no answer; open
     /// proposals may still be applied later. Not called when the process ends.
     virtual void on_stopped_serving() = 0;
@@ -48,7 +48,7 @@ public:
 
     /// Returns the payload of the reply to a ping of the leader, which pings twice a tick.
     virtual wire::Bytes ping_reply() = 0;
-    virtual void on_answer(RequestId request, const wire::Bytes& answer) = 0;
+    virtual void on_response(RequestId request, const wire::Bytes& response) = 0;
     /// Called when this server has applied all that the leader had proposed when it received the
     /// request of Peer::sync().
     virtual void on_synced(RequestId request) = 0;

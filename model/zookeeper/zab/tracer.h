@@ -9,7 +9,7 @@
 
 namespace assize::model::zookeeper::zab {
 
-/// Emits the facts of one server, each with its subject.
+/// Emits the events of one server, each with its subject.
 class Tracer {
 public:
     Tracer(sim::Fiber& fiber, ServerId server)
@@ -19,16 +19,16 @@ public:
 
     std::int32_t server() const { return server_.value(); }
 
-    template <sim::Fact F>
-    void emit(const F& fact, Zxid zxid) const {
-        emit(fact, {"zxids", name_, zxid.value(), zxid.value() + 1});
+    template <sim::Payload F>
+    void emit(const F& event, Zxid zxid) const {
+        emit(event, {"zxids", name_, zxid.value(), zxid.value() + 1});
     }
-    template <sim::Fact F>
-    void emit(const F& fact, Epoch epoch) const {
-        emit(fact, {"zab_epoch", name_, epoch.value(), std::int64_t{epoch.value()} + 1});
+    template <sim::Payload F>
+    void emit(const F& event, Epoch epoch) const {
+        emit(event, {"zab_epoch", name_, epoch.value(), std::int64_t{epoch.value()} + 1});
     }
-    /// Emits a fact that has only a server, a zxid and a digest.
-    template <sim::Fact F>
+    /// Emits an event that has only a server, a zxid and a digest.
+    template <sim::Payload F>
     void emit(const Transaction& transaction) const {
         emit(F{.server = server(),
                .zxid = transaction.zxid.value(),
@@ -37,9 +37,9 @@ public:
     }
 
 private:
-    template <sim::Fact F>
-    void emit(const F& fact, const sim::Subject& subject) const {
-        incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = {subject}});
+    template <sim::Payload F>
+    void emit(const F& event, const sim::Subject& subject) const {
+        incarnation_.emit(event, {.changed = sim::Changed::kYes, .subjects = {subject}});
     }
 
     sim::Incarnation incarnation_;

@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/parse.h"
 #include "model/config/ranges.h"
 #include "model/config/release.h"
@@ -327,8 +327,8 @@ void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int6
 std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
                      std::string_view key) {
     if (const auto own = settings.find(key); own != settings.end()) return own->second;
-    const auto* facts = model::config::find_key(scope, key);
-    return std::string(facts ? facts->default_text.value_or("") : "");
+    const auto* events = model::config::find_key(scope, key);
+    return std::string(events ? events->default_text.value_or("") : "");
 }
 
 std::int64_t whole_number_in(std::string_view text) {

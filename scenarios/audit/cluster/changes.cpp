@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/explain/advice/remedies.h"
+#include "checkers/explain/advice/fixes.h"
 #include "model/config/words.h"
 #include "scenarios/audit/cluster/assumptions.h"
 #include "scenarios/audit/cluster/topic_traits.h"
@@ -89,26 +89,26 @@ void change_topics(Deployment& deployment, const Change& change) {
 }
 
 namespace prevents = checkers::prevents;
-using KnownRemedy = checkers::Remedy;
-using RemedyOf = KnownRemedy::Of;
-using RemedyIf = KnownRemedy::If;
+using KnownFix = checkers::FixRule;
+using FixOf = KnownFix::Of;
+using FixIf = KnownFix::If;
 
-constexpr unsigned bit_of(Harm harm) {
-    return 1U << static_cast<unsigned>(harm);
+constexpr unsigned bit_of(ImpactKind impact) {
+    return 1U << static_cast<unsigned>(impact);
 }
-static_assert(bit_of(Harm::kFailedSends) == prevents::kFailedSends);
+static_assert(bit_of(ImpactKind::kFailedSends) == prevents::kFailedSends);
 
-const std::span<const KnownRemedy> kKnownRemedies = checkers::remedies();
+const std::span<const KnownFix> kKnownFixes = checkers::fixes();
 
 /// Adds the change to the candidate if the current value needs to change. An empty current value
 /// means that the change does not apply.
-void propose_change(Candidate& candidate, const KnownRemedy& remedy, Change change) {
+void propose_change(Candidate& candidate, const KnownFix& rule, Change change) {
     const std::int64_t present = whole_number_in(change.present);
     const std::int64_t proposed = whole_number_in(change.proposed);
     if (change.present.empty() || change.present == change.proposed ||
-        (remedy.when == RemedyIf::kZero && present != 0) ||
-        (remedy.when == RemedyIf::kLess && present > proposed) ||
-        (remedy.when == RemedyIf::kMore && present < proposed)) {
+        (rule.when == FixIf::kZero && present != 0) ||
+        (rule.when == FixIf::kLess && present > proposed) ||
+        (rule.when == FixIf::kMore && present < proposed)) {
         return;
     }
     for (Change& earlier : candidate) {
@@ -167,16 +167,16 @@ std::string present_at_nodes(const Deployment& deployment, std::string_view key)
     return value_in(brokers.front()->config, model::config::Scope::kBroker, key);
 }
 
-void propose_for_topic(Candidate& candidate, const KnownRemedy& remedy, const TopicTraits& topic,
+void propose_for_topic(Candidate& candidate, const KnownFix& rule, const TopicTraits& topic,
                        std::size_t racks) {
-    Change change{model::config::Scope::kTopic, std::string(remedy.key), "", remedy.usual.value};
+    Change change{model::config::Scope::kTopic, std::string(rule.key), "", rule.usual.value};
     bool is_own = topic.listed != nullptr;
-    if (remedy.key == Change::kRacks) {
+    if (rule.key == Change::kRacks) {
         if (!topic.is_badly_spread) return;
         change.present = std::to_string(topic.spread.size());
         change.proposed =
             std::to_string(std::min(static_cast<std::int64_t>(racks), topic.replicas()));
-    } else if (remedy.key == Change::kReplicationFactor) {
+    } else if (rule.key == Change::kReplicationFactor) {
         change.present = std::to_string(topic.replicas());
     } else {
         change.present = topic.config.at(change.key);
@@ -186,60 +186,59 @@ void propose_for_topic(Candidate& candidate, const KnownRemedy& remedy, const To
         change.topics = {topic.name};
     } else {
         change.scope = model::config::Scope::kBroker;
-        change.key = broker_key_for(topic.name, remedy.key);
+        change.key = broker_key_for(topic.name, rule.key);
     }
-    propose_change(candidate, remedy, std::move(change));
+    propose_change(candidate, rule, std::move(change));
 }
 
-void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deployment& deployment,
-                    const std::vector<TopicTraits>& topics) {
+void propose_fix(Candidate& candidate, const KnownFix& rule, const Deployment& deployment,
+                 const std::vector<TopicTraits>& topics) {
     using enum model::config::Scope;
-    const std::string key(remedy.key);
+    const std::string key(rule.key);
     for (Orchestration each : deployment.orchestrations) {
-        if (const auto old = change_containers(each, {kBroker, key, "", remedy.usual.value}))
-            propose_change(candidate, remedy, {kBroker, key, old->value, remedy.usual.value});
+        if (const auto old = change_containers(each, {kBroker, key, "", rule.usual.value}))
+            propose_change(candidate, rule, {kBroker, key, old->value, rule.usual.value});
     }
-    if (remedy.usual.of == RemedyOf::kContainers) return;
-    if (remedy.usual.of == RemedyOf::kNodes) {
-        return propose_change(
-            candidate, remedy,
-            {kBroker, key, present_at_nodes(deployment, key), remedy.usual.value});
+    if (rule.usual.of == FixOf::kContainers) return;
+    if (rule.usual.of == FixOf::kNodes) {
+        return propose_change(candidate, rule,
+                              {kBroker, key, present_at_nodes(deployment, key), rule.usual.value});
     }
-    if (remedy.usual.of == RemedyOf::kTopics || remedy.usual.of == RemedyOf::kInternalTopics) {
+    if (rule.usual.of == FixOf::kTopics || rule.usual.of == FixOf::kInternalTopics) {
         const std::size_t racks = brokers_by_rack(deployment).size();
         for (const TopicTraits& topic : topics) {
-            if (topic.is_internal() != (remedy.usual.of == RemedyOf::kInternalTopics)) continue;
-            propose_for_topic(candidate, remedy, topic, racks);
+            if (topic.is_internal() != (rule.usual.of == FixOf::kInternalTopics)) continue;
+            propose_for_topic(candidate, rule, topic, racks);
         }
         return;
     }
     for (const Client& client : deployment.clients) {
-        if ((client.scope == kProducer) != (remedy.usual.of == RemedyOf::kProducers)) continue;
-        propose_change(candidate, remedy,
-                       {client.scope, key, present_at_client(client, key), remedy.usual.value});
+        if ((client.scope == kProducer) != (rule.usual.of == FixOf::kProducers)) continue;
+        propose_change(candidate, rule,
+                       {client.scope, key, present_at_client(client, key), rule.usual.value});
     }
 }
 
 /// Adds a fix to the candidate. If the fix changes anything, also adds the fixes that it requires,
 /// recursively.
-void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
-                        const Deployment& deployment, const std::vector<TopicTraits>& topics,
+void propose_with_needs(Candidate& candidate, const KnownFix& rule, const Deployment& deployment,
+                        const std::vector<TopicTraits>& topics,
                         std::set<std::ptrdiff_t>& proposed) {
-    if (!proposed.insert(&remedy - std::data(kKnownRemedies)).second) return;
+    if (!proposed.insert(&rule - std::data(kKnownFixes)).second) return;
     const std::size_t before = candidate.size();
-    propose_remedy(candidate, remedy, deployment, topics);
+    propose_fix(candidate, rule, deployment, topics);
     if (candidate.size() == before) return;
-    for (const std::string_view key : model::config::Words(remedy.usual.needs)) {
-        const auto is_minimum = [&](const KnownRemedy& each) {
+    for (const std::string_view key : model::config::Words(rule.usual.needs)) {
+        const auto is_minimum = [&](const KnownFix& each) {
             return each.key == key && each.usual.value && each.usual.prevents == prevents::kNothing;
         };
-        const bool has_minimum = std::ranges::any_of(kKnownRemedies, is_minimum);
-        for (const KnownRemedy& needed : kKnownRemedies) {
+        const bool has_minimum = std::ranges::any_of(kKnownFixes, is_minimum);
+        for (const KnownFix& needed : kKnownFixes) {
             // For internal topics, skip all required changes except the replication factor.
             // Internal topics may need more replicas, because they can inherit a higher
             // min.insync.replicas from the brokers.
             const bool is_needless =
-                needed.usual.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
+                needed.usual.of == FixOf::kInternalTopics && key != Change::kReplicationFactor;
             if (needed.key != key || !needed.usual.value || is_needless ||
                 (has_minimum && !is_minimum(needed)))
                 continue;
@@ -270,9 +269,9 @@ std::optional<Placed<std::string>> change_containers(Orchestration& brokers, con
 }
 
 bool can_affect(const Candidate& candidate, std::string_view fault) {
-    const auto* remedy = sim::find_by(kKnownRemedies, candidate[0].key, &KnownRemedy::key);
-    if (!remedy || remedy->usual.faults.empty()) return true;
-    for (const std::string_view each : model::config::Words(remedy->usual.faults)) {
+    const auto* rule = sim::find_by(kKnownFixes, candidate[0].key, &KnownFix::key);
+    if (!rule || rule->usual.faults.empty()) return true;
+    for (const std::string_view each : model::config::Words(rule->usual.faults)) {
         if (each == fault) return true;
     }
     return false;
@@ -283,8 +282,8 @@ Deployment with_changes(Deployment deployment, std::span<const Change> changes) 
     deployment = with_assumptions(std::move(deployment));
     for (const Change& change : changes) {
         for (Orchestration& each : deployment.orchestrations) change_containers(each, change);
-        const auto* remedy = sim::find_by(kKnownRemedies, change.key, &KnownRemedy::key);
-        if (remedy && remedy->usual.of == RemedyOf::kContainers) continue;
+        const auto* rule = sim::find_by(kKnownFixes, change.key, &KnownFix::key);
+        if (rule && rule->usual.of == FixOf::kContainers) continue;
         if (change.scope == kBroker) change_nodes(deployment, change.key, change.proposed);
         if (change.scope == kTopic) change_topics(deployment, change);
         for (Client& client : deployment.clients) {
@@ -295,7 +294,7 @@ Deployment with_changes(Deployment deployment, std::span<const Change> changes) 
 }
 
 std::vector<Candidate> candidate_changes(const Deployment& deployment, const SmallCluster& cluster,
-                                         Harm harm, std::span<const std::size_t> groups) {
+                                         ImpactKind impact, std::span<const std::size_t> groups) {
     Deployment whole = with_assumptions(deployment);
     keep_simulated_keys(whole);
     assume_weakest_broker(whole);
@@ -314,11 +313,11 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     std::erase_if(topics, [&](const TopicTraits& topic) { return unharmed.contains(topic.name); });
 
     std::vector<Candidate> candidates;
-    for (const KnownRemedy& remedy : kKnownRemedies) {
-        if ((remedy.usual.prevents & bit_of(harm)) == 0) continue;
+    for (const KnownFix& rule : kKnownFixes) {
+        if ((rule.usual.prevents & bit_of(impact)) == 0) continue;
         Candidate candidate;
         std::set<std::ptrdiff_t> proposed;
-        propose_with_needs(candidate, remedy, whole, topics, proposed);
+        propose_with_needs(candidate, rule, whole, topics, proposed);
         const bool is_new = std::ranges::none_of(candidates, [&](const Candidate& earlier) {
             return std::ranges::is_permutation(earlier, candidate);
         });

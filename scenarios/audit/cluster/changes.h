@@ -26,7 +26,7 @@ using Candidate = std::vector<Change>;
 /// Returns false if the candidate changes a setting that has no effect in the row `fault`.
 bool can_affect(const Candidate& candidate, std::string_view fault);
 
-/// Returns the fixes that can prevent `harm`, cheapest first. Omits the fixes that the deployment
+/// Returns the fixes that can prevent `impact`, cheapest first. Omits the fixes that the deployment
 /// already has. An impact may need several fixes. Any of the fixes can be combined, if they are
 /// applied in the returned order.
 ///
@@ -34,6 +34,6 @@ bool can_affect(const Candidate& candidate, std::string_view fault);
 /// groups.
 /// Requires: `cluster` is small_cluster_of(`deployment`).
 std::vector<Candidate> candidate_changes(const Deployment& deployment, const SmallCluster& cluster,
-                                         Harm harm, std::span<const std::size_t> groups);
+                                         ImpactKind impact, std::span<const std::size_t> groups);
 
 }  // namespace assize::scenarios::audit

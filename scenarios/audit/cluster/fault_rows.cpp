@@ -199,9 +199,9 @@ template <RowFaults::Death kDeath>
 void RowFaults::lagging_follower() {
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 2);
     const TopicPlan offsets = topic_of_offsets(scenario_);
-    const bool is_of_offsets =
+    const bool concerns_offsets =
         (next_of(3) == 2 && offsets.replication_factor > 1) || topics.empty();
-    const Victim leader = leader_of(is_of_offsets ? offsets : topics[next_of(topics.size())]);
+    const Victim leader = leader_of(concerns_offsets ? offsets : topics[next_of(topics.size())]);
     const sim::Duration lag = lengths_.lagging + seconds(1, 3);
     add(fault::Cut{.from = {fmt::format("follower({}, 0)", leader.partition)}, .to = {"nodes"}},
         lag + 10_ms);
@@ -445,7 +445,7 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
         if (!is_described(cluster, kind.part)) continue;
         Row row{.fault = kind.fault, .subject = kind.subject, .frequency = kind.frequency};
         row.has_assumption = kind.has_assumption;
-        if (kind.add == &RowFaults::offset_reset) row.intended = Harm::kDuplicated;
+        if (kind.add == &RowFaults::offset_reset) row.intended = ImpactKind::kDuplicated;
         if (!cluster.without_volume.empty() && row.fault.find("restart") != std::string::npos) {
             row.subject += " with new containers";
         }
@@ -464,16 +464,16 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
     return rows;
 }
 
-Concern concern_of(const SmallCluster& cluster, std::string_view fault, Harm harm,
+Concern concern_of(const SmallCluster& cluster, std::string_view fault, ImpactKind impact,
                    Duplicates duplicates) {
     using model::config::Scope;
-    if (harm == Harm::kNotRecovered) return Concern::kRisk;
+    if (impact == ImpactKind::kNotRecovered) return Concern::kRisk;
     const RowKind& kind = row_kind_of(fault);
     if (kind.target == RowTarget::kAllReplicas && cluster.has_safe_settings)
         return Concern::kBeyondReplication;
     const bool hits_consumer = kind.target == RowTarget::kConsumer;
     const bool is_redelivery =
-        harm == Harm::kDuplicated && duplicates == Duplicates::kOnlyProcessed;
+        impact == ImpactKind::kDuplicated && duplicates == Duplicates::kOnlyProcessed;
     // A cluster with unsafe settings may have lost the committed offsets. The rows about a given
     // group test whether the group's own settings make it repeat records.
     const bool is_ordinary = cluster.has_safe_settings && kind.part != RowPart::kGroup;
@@ -481,9 +481,10 @@ Concern concern_of(const SmallCluster& cluster, std::string_view fault, Harm har
     // The assumed clients have Kafka's default timeouts, acks=all and idempotence. If a fault of
     // the nodes loses their records or stops them, the cluster is therefore responsible.
     std::optional<Scope> client;
-    if ((hits_consumer && harm == Harm::kReadOutage) || is_redelivery || harm == Harm::kSkipped)
+    if ((hits_consumer && impact == ImpactKind::kReadOutage) || is_redelivery ||
+        impact == ImpactKind::kSkipped)
         client = Scope::kConsumer;
-    if (harm == Harm::kFailedSends) client = Scope::kProducer;
+    if (impact == ImpactKind::kFailedSends) client = Scope::kProducer;
     return client && !cluster.given_clients.contains(*client) ? Concern::kAssumedClient
                                                               : Concern::kRisk;
 }

@@ -21,12 +21,12 @@ namespace {
 
 // Limits on the size of the simulated cluster. With these limits, a run costs at most a few times
 // as much as a run with three brokers and one topic.
-constexpr std::size_t kSimulatedGroupsMost = 6;
-constexpr std::size_t kGroupsByCleanupMost = 4;
-constexpr std::size_t kSimulatedRacksMost = 4;
-constexpr std::size_t kSimulatedVotersMost = 5;
+constexpr std::size_t kMaxSimulatedGroups = 6;
+constexpr std::size_t kMaxGroupsByCleanup = 4;
+constexpr std::size_t kMaxSimulatedRacks = 4;
+constexpr std::size_t kMaxSimulatedVoters = 5;
 /// At most this many of the user's producers are simulated, and at most this many consumers.
-constexpr std::size_t kSimulatedClientsMost = 3;
+constexpr std::size_t kMaxSimulatedClients = 3;
 
 /// Describes when a node loses its files. The index is an ErasedBy value.
 constexpr const char* kWhenDiskIsErased[] = {
@@ -85,7 +85,7 @@ public:
     explicit SmallClusterWriter(const Deployment& deployment)
         : deployment_(deployment),
           topics_(traits_of_topics(deployment)),
-          groups_(group_topics(topics_, kGroupsByCleanupMost)),
+          groups_(group_topics(topics_, kMaxGroupsByCleanup)),
           racks_(brokers_by_rack(deployment)),
           defaults_(brokers_in(deployment).front()->config) {
         cluster_.assumed = deployment.assumed;
@@ -165,7 +165,7 @@ void SmallClusterWriter::bound_groups() {
                          "simulated, because no producer has a transactional.id.",
                          name, is_listed ? std::to_string(listed->replication_factor) : *key)});
     }
-    const auto rest = keep_each_kind(groups_, kSimulatedGroupsMost, kind_of_weakness);
+    const auto rest = keep_each_kind(groups_, kMaxSimulatedGroups, kind_of_weakness);
     if (rest.empty()) return;
     for (const AlikeTopics& group : rest) {
         for (const TopicTraits* topic : group) {
@@ -181,7 +181,7 @@ void SmallClusterWriter::bound_groups() {
 
 void SmallClusterWriter::choose_brokers() {
     std::vector<std::int64_t> needed(racks_.size());
-    std::fill_n(needed.begin(), std::min(needed.size(), kSimulatedRacksMost), 1);
+    std::fill_n(needed.begin(), std::min(needed.size(), kMaxSimulatedRacks), 1);
     const auto make_room = [&](const TopicTraits& topic) {
         for (std::size_t i = 0; i < topic.spread.size(); ++i) {
             needed[i] = std::max(needed[i], topic.spread[i]);
@@ -195,7 +195,7 @@ void SmallClusterWriter::choose_brokers() {
     const auto combined =
         static_cast<std::size_t>(std::ranges::count_if(deployment_.nodes, &Node::is_combined));
     const std::size_t least =
-        std::min(brokers, std::clamp<std::size_t>(combined, 3, kSimulatedVotersMost));
+        std::min(brokers, std::clamp<std::size_t>(combined, 3, kMaxSimulatedVoters));
     std::size_t chosen = 0;
     for (const std::int64_t each : needed) chosen += static_cast<std::size_t>(each);
     for (std::size_t turn = 0; chosen < least; turn = (turn + 1) % racks_.size()) {
@@ -236,7 +236,7 @@ void SmallClusterWriter::write_cluster() {
     const bool has_zookeeper = deployment_.zookeepers > 0;
     const std::size_t given =
         has_zookeeper ? static_cast<std::size_t>(deployment_.zookeepers) : controllers.size();
-    std::size_t voters = std::min(given, kSimulatedVotersMost);
+    std::size_t voters = std::min(given, kMaxSimulatedVoters);
     line(fmt::format("\n[cluster]\nbrokers = {}", brokers.size()));
     if (has_zookeeper) {
         // Round the number of voters down to an odd number. For example, three voters tolerate as
@@ -415,15 +415,15 @@ void SmallClusterWriter::write_clients(model::config::Scope scope) {
         if (client.scope != scope || std::ranges::any_of(clients, is_same)) continue;
         clients.push_back(&client);
     }
-    if (clients.size() > kSimulatedClientsMost) {
+    if (clients.size() > kMaxSimulatedClients) {
         sim::stable_sort(clients, {}, weakness_of_client);
     }
-    for (const Client* left : keep_each_kind(clients, kSimulatedClientsMost, weakness_of_client)) {
+    for (const Client* left : keep_each_kind(clients, kMaxSimulatedClients, weakness_of_client)) {
         cluster_.ignored.push_back(
             {Note::Weight::kLoss,
              fmt::format("Only {} clients of a kind are simulated, the weakest that differ. Audit "
                          "this client separately.",
-                         kSimulatedClientsMost),
+                         kMaxSimulatedClients),
              deployment_.sources[left->source].path});
     }
     std::size_t number = 0;

@@ -147,13 +147,14 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
 }
 
 std::string_view broker_key_for(std::string_view topic, std::string_view key) {
-    const bool is_of_transactions = topic == model::metadata::kTransactionsTopic;
+    const bool concerns_transactions = topic == model::metadata::kTransactionsTopic;
     if (key == Change::kReplicationFactor) {
         if (topic == model::metadata::kOffsetsTopic) return "offsets.topic.replication.factor";
-        return is_of_transactions ? "transaction.state.log.replication.factor"
-                                  : "default.replication.factor";
+        return concerns_transactions ? "transaction.state.log.replication.factor"
+                                     : "default.replication.factor";
     }
-    if (is_of_transactions && key == "min.insync.replicas") return "transaction.state.log.min.isr";
+    if (concerns_transactions && key == "min.insync.replicas")
+        return "transaction.state.log.min.isr";
     for (const auto& [of_topic, of_broker] : kTopicKeysThatMatter) {
         if (key == of_topic) return of_broker;
     }

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/key_text.h"
 #include "model/security/jaas.h"
 #include "reports/words/quoting.h"
@@ -100,8 +100,8 @@ public:
 private:
     Outcome confine(const std::string& key, const std::string& value) const {
         const bool is_file = matches_any_key(kLoginKeysOfFiles, key);
-        const bool is_of_system = key == "ssl.ca.location" && value == "probe";
-        if (is_file && !is_of_system) TRY(confine_path(value, {folder_}));
+        const bool concerns_system = key == "ssl.ca.location" && value == "probe";
+        if (is_file && !concerns_system) TRY(confine_path(value, {folder_}));
         bool is_harmless = is_file || matches_any_key(kHarmlessLoginKeys, key);
         if (matches_any_key(kLoginKeysForShell, key))
             is_harmless = reports::for_shell(value) == value && !value.starts_with('-');
@@ -113,10 +113,10 @@ private:
 
     Outcome set(const std::string& key, const std::string& value) {
         const auto result = rd_kafka_conf_set(&conf_, key.c_str(), value.c_str(), nullptr, 0);
-        const bool is_of_java = model::config::find_key(model::config::Scope::kAdmin, key);
+        const bool is_java = model::config::find_key(model::config::Scope::kAdmin, key);
         // The value has no effect before the client is created.
         if (result == RD_KAFKA_CONF_OK) return confine(key, value);
-        if (result == RD_KAFKA_CONF_UNKNOWN && is_of_java) return {};
+        if (result == RD_KAFKA_CONF_UNKNOWN && is_java) return {};
         // Do not use librdkafka's error message, because it quotes the value, which may be a
         // secret.
         return sim::Failure(
@@ -165,7 +165,7 @@ private:
 // read_cluster() must fail within ten seconds, so the connection timeout and the timeout for one
 // response add up to less than ten seconds.
 constexpr std::int64_t kConnectTimeoutMs = 5000;
-constexpr int kAnswerTimeoutMs = 4000;
+constexpr int kResponseTimeoutMs = 4000;
 constexpr int kProbeTimeoutMs = 500;
 // How long to keep waiting after librdkafka reports that all brokers are down. At that point,
 // librdkafka has tried only one address of each broker, and another address may still work.
@@ -176,7 +176,7 @@ template <class T>
 using OwnedByLibrdkafka = std::unique_ptr<T, void (*)(T*)>;
 
 void send_describe_configs(rd_kafka_t* handle, rd_kafka_ResourceType_t type,
-                           std::span<const std::string> names, rd_kafka_queue_t* answers) {
+                           std::span<const std::string> names, rd_kafka_queue_t* responses) {
     std::vector<rd_kafka_ConfigResource_t*> resources;
     for (const auto& name : names) {
         resources.push_back(rd_kafka_ConfigResource_new(type, name.c_str()));
@@ -184,8 +184,8 @@ void send_describe_configs(rd_kafka_t* handle, rd_kafka_ResourceType_t type,
     const OwnedByLibrdkafka<rd_kafka_AdminOptions_t> options(
         rd_kafka_AdminOptions_new(handle, RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS),
         rd_kafka_AdminOptions_destroy);
-    rd_kafka_AdminOptions_set_request_timeout(options.get(), kAnswerTimeoutMs, nullptr, 0);
-    rd_kafka_DescribeConfigs(handle, resources.data(), resources.size(), options.get(), answers);
+    rd_kafka_AdminOptions_set_request_timeout(options.get(), kResponseTimeoutMs, nullptr, 0);
+    rd_kafka_DescribeConfigs(handle, resources.data(), resources.size(), options.get(), responses);
     rd_kafka_ConfigResource_destroy_array(resources.data(), resources.size());
 }
 
@@ -252,7 +252,7 @@ sim::Result<void, FileError> AdminClient::connect(
 
     const os::Stopwatch stopwatch;
     const auto now_ms = [&] { return stopwatch.elapsed_ns() / 1'000'000; };
-    for (std::int64_t end = kConnectTimeoutMs; !is_refused_ && now_ms() < end;) {
+    for (std::int64_t end = kConnectTimeoutMs; !is_rejected_ && now_ms() < end;) {
         const rd_kafka_metadata_t* brokers = nullptr;
         if (!rd_kafka_metadata(handle_.get(), 0, nullptr, &brokers, kProbeTimeoutMs)) {
             rd_kafka_metadata_destroy(brokers);
@@ -263,7 +263,7 @@ sim::Result<void, FileError> AdminClient::connect(
         rd_kafka_poll(handle_.get(), 0);
         if (are_all_down_) end = std::min(end, now_ms() + kOtherAddressesMs);
     }
-    if (is_refused_) return fail(with_reason("the login failed"));
+    if (is_rejected_) return fail(with_reason("the login failed"));
     const std::string message = with_reason("no broker has answered") +
                                 "; check the address, and the settings in --command-config";
     // Leak the handle. One of its threads may be waiting for a DNS server, and destroying the
@@ -274,7 +274,7 @@ sim::Result<void, FileError> AdminClient::connect(
 
 sim::Result<AdminClient::Metadata, std::string> AdminClient::metadata() {
     const rd_kafka_metadata_t* all = nullptr;
-    const auto code = rd_kafka_metadata(handle_.get(), 1, nullptr, &all, kAnswerTimeoutMs);
+    const auto code = rd_kafka_metadata(handle_.get(), 1, nullptr, &all, kResponseTimeoutMs);
     if (!code) return Metadata(all, rd_kafka_metadata_destroy);
     return sim::Failure(with_reason(fmt::format("Metadata failed ({})", rd_kafka_err2str(code))));
 }
@@ -282,26 +282,26 @@ sim::Result<AdminClient::Metadata, std::string> AdminClient::metadata() {
 sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
     rd_kafka_ResourceType_t type, const std::vector<std::string>& names) {
     const bool of_topics = type == RD_KAFKA_RESOURCE_TOPIC;
-    const OwnedByLibrdkafka<rd_kafka_queue_t> answers(rd_kafka_queue_new(handle_.get()),
-                                                      rd_kafka_queue_destroy);
+    const OwnedByLibrdkafka<rd_kafka_queue_t> responses(rd_kafka_queue_new(handle_.get()),
+                                                        rd_kafka_queue_destroy);
     std::vector<DescribedConfig> configs;
     for (std::span<const std::string> left = names; !left.empty();) {
         // Request one broker at a time, because a broker describes only itself.
         const auto batch = left.first(of_topics ? std::min(left.size(), kTopicsPerRequest) : 1);
         left = left.subspan(batch.size());
-        send_describe_configs(handle_.get(), type, batch, answers.get());
-        const OwnedByLibrdkafka<rd_kafka_event_t> answer(rd_kafka_queue_poll(answers.get(), -1),
-                                                         rd_kafka_event_destroy);
+        send_describe_configs(handle_.get(), type, batch, responses.get());
+        const OwnedByLibrdkafka<rd_kafka_event_t> conclusion(
+            rd_kafka_queue_poll(responses.get(), -1), rd_kafka_event_destroy);
         const auto failure = [&](std::string_view name, rd_kafka_resp_err_t code) {
             return fmt::format("DescribeConfigs of {} {} failed ({})",
                                of_topics ? "topic" : "broker", name, rd_kafka_err2str(code));
         };
-        if (const auto code = rd_kafka_event_error(answer.get())) {
+        if (const auto code = rd_kafka_event_error(conclusion.get())) {
             return sim::Failure(with_reason(failure(batch.front(), code)));
         }
         std::size_t count = 0;
         const auto* resources = rd_kafka_DescribeConfigs_result_resources(
-            rd_kafka_event_DescribeConfigs_result(answer.get()), &count);
+            rd_kafka_event_DescribeConfigs_result(conclusion.get()), &count);
         for (const rd_kafka_ConfigResource_t* resource : std::span(resources, count)) {
             const auto code = rd_kafka_ConfigResource_error(resource);
             if (!code) configs.push_back(described_config_of(resource));
@@ -322,9 +322,9 @@ void AdminClient::on_error(rd_kafka_t*, int code, const char* reason, void* self
     AdminClient& client = *static_cast<AdminClient*>(self);
     if (code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) {
         client.are_all_down_ = true;
-    } else if (!client.is_refused_) {
+    } else if (!client.is_rejected_) {
         client.reason_ = reason;
-        client.is_refused_ = code == RD_KAFKA_RESP_ERR__AUTHENTICATION;
+        client.is_rejected_ = code == RD_KAFKA_RESP_ERR__AUTHENTICATION;
     }
 }
 

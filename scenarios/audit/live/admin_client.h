@@ -45,7 +45,7 @@ private:
     std::string with_reason(const std::string& failure);
 
     std::string reason_;  // The most recent connection error.
-    bool is_refused_ = false;
+    bool is_rejected_ = false;
     bool are_all_down_ = false;
     std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> handle_{nullptr, rd_kafka_destroy};
 };

@@ -41,7 +41,7 @@ Configuration configuration_of_broker(const DescribedConfig& broker, const std::
     Configuration node{.path = path};
     for (const auto& [key, value] : broker.own) node.put({key, value, path, 0});
     for (const char* key : {"broker.id", "node.id"}) node.put({key, broker.name, path, 0});
-    for (const auto& key : model::config::facts_of(model::config::Scope::kBroker)) {
+    for (const auto& key : model::config::definitions_of(model::config::Scope::kBroker)) {
         if (key.update != model::config::Update::kDynamic) continue;
         node.section.places.emplace(
             key.name, manual_place("kafka-configs.sh --bootstrap-server \"$SERVERS\" --alter "

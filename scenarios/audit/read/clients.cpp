@@ -187,8 +187,8 @@ void translate_from_librdkafka(Written& setting) {
 
 Section section_of_librdkafka(Scope scope, const InputFile& file) {
     Section section{.scope = scope};
-    for (const model::config::KeyFacts& facts : model::config::facts_of(scope)) {
-        const std::string key(facts.name);
+    for (const model::config::KeyDefinition& definition : model::config::definitions_of(scope)) {
+        const std::string key(definition.name);
         const auto row = std::ranges::find(kLibrdkafkaKeys, key, &LibrdkafkaKey::java);
         const bool is_renamed = row != std::end(kLibrdkafkaKeys) && row->factor == 1;
         const std::string name(is_renamed ? row->names.substr(0, row->names.find(' ')) : key);
@@ -287,7 +287,7 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
                    value == "true" || value == "false") {
             client.config[key] = value;
         } else {
-            reading.refuse(written.path, written.line, key + " must be true or false");
+            reading.reject(written.path, written.line, key + " must be true or false");
         }
     }
     for (const char* key : {"enable.auto.commit", Client::kAutoOffsetStore}) {

@@ -91,7 +91,7 @@ void put_mounted_properties(const ComposeService& service, std::string used, Con
     for (const Yaml& each : service["configs"].children) {
         if (each["target"].text != used && !each["target"].text.ends_with("/server.properties"))
             continue;
-        reading.refuse(node.path, each.line,
+        reading.reject(node.path, each.line,
                        "the settings are in `configs`; expected a mounted server.properties");
     }
     for (const auto& [target, source] : mounts) {
@@ -100,7 +100,7 @@ void put_mounted_properties(const ComposeService& service, std::string used, Con
         const std::string name = source + (is_folder ? used.substr(target.size()) : "");
         const auto file = read_mounted(service, name, reading);
         if (!file || file->properties.empty()) {
-            return reading.refuse(
+            return reading.reject(
                 node.path, node.line,
                 fmt::format("cannot read {} as properties, which {} mounts", name, service.name));
         }
@@ -119,7 +119,7 @@ Placed<std::int32_t> stop_grace_period(const ComposeService& service, Reading& r
         const std::size_t end = text.find_first_of("0123456789", text.find_first_of("hms"));
         const auto part = format::read_duration(text.substr(0, end));
         if (!part)
-            reading.refuse(file->path, service[key].line,
+            reading.reject(file->path, service[key].line,
                            key + " is not resolved or invalid; expected a time such as 1m30s");
         seconds += part ? part->nanoseconds() / 1'000'000'000 : 0;
         text.erase(0, end);
@@ -182,7 +182,7 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
         }
     }
     if (nodes.empty()) {
-        return reading.refuse(files[0].path, files[0].documents[0]["services"].line,
+        return reading.reject(files[0].path, files[0].documents[0]["services"].line,
                               "no service is a broker; " + how_to_describe_broker(containers));
     }
     // A service is a client if one of its variables names a broker, as in BOOTSTRAP=kafka:9092.

@@ -53,7 +53,7 @@ void add_service_parts(const ComposeService::Part& part, int depth,
         }
         const std::string name = base.text + base["service"].text;
         if (depth == 0 || file->documents.empty() || !file->documents[0]["services"][name]) {
-            reading.refuse(part.file->path, base.line,
+            reading.reject(part.file->path, base.line,
                            fmt::format("cannot find the service {} in {}", name,
                                        base["file"] ? base["file"].text : "this file"));
         } else {
@@ -90,7 +90,7 @@ std::map<std::string, Variable> ComposeService::environment(Reading& reading) co
             if (const auto other = read_beside(*file, each.line, path, reading)) {
                 std::ranges::for_each(variables_in(*other), add);
             } else if (each["required"].text != "false") {
-                reading.refuse(file->path, each.line,
+                reading.reject(file->path, each.line,
                                fmt::format("cannot read {}, the env_file of {}", path, name));
             }
         }
@@ -188,13 +188,13 @@ std::vector<ComposeService> compose_services(const std::vector<InputFile>& files
                            path.lexically_normal();
                 };
                 if (std::ranges::any_of(files, is_it)) continue;
-                reading.refuse(
+                reading.reject(
                     file->path, name.line,
                     "an included file may have nodes; expected it on the command line too");
             }
         }
         if (all.children.size() > 1000) {
-            reading.refuse(file->path, all.line, "too many services; expected at most 1000");
+            reading.reject(file->path, all.line, "too many services; expected at most 1000");
             break;
         }
         for (const Yaml& node : all.children) {

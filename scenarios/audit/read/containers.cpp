@@ -144,7 +144,7 @@ std::optional<ErasedBy> eraser_of(const std::string& folder, const Container& co
 /// Notes that a data folder is not persistent, and returns the event that erases the folder.
 ErasedBy note_lost_folder(const Container& container, const std::string& folder, Reading& reading) {
     if (!folder.starts_with('/') && !unresolved_in(folder).empty()) {
-        reading.refuse(
+        reading.reject(
             container.path, container.line,
             fmt::format("the data folder depends on {}, which is not resolved; expected its value",
                         unresolved_in(folder)));
@@ -304,7 +304,7 @@ void check_script(const std::vector<ShellWord>& words, Configuration& node, Read
             has_any_part(text,
                          "log.dir log.flush process.roles zookeeper.connect= _PROCESS_ROLES= "
                          "_LOG_DIRS= =--override --override=")) {
-            return reading.refuse(
+            return reading.reject(
                 path, line,
                 "command seems to configure replication, roles or storage with a script; expected "
                 "exported variables, --override or a mounted server.properties. You can instead "
@@ -472,7 +472,7 @@ Configuration read_kafka_container(Container container, Configuration node, Read
         node.put_defaults("process.roles=broker,controller");
         if (container.is_in_pod && node.nodes > 1 && image.names != "/confluent-local:" &&
             reading.errors.empty()) {
-            reading.refuse(node.path, node.line,
+            reading.reject(node.path, node.line,
                            "no setting joins the pods into a cluster; expected process.roles or "
                            "zookeeper.connect");
         }

@@ -98,7 +98,7 @@ public:
         const std::string word = model::config::lowered(node.text);
         if (node && word != "true" && word != "false" && word != "yes" && word != "no") {
             const std::string name = unresolved_in(node.text);
-            reading.refuse(file.path, node.line,
+            reading.reject(file.path, node.line,
                            fmt::format("{} is {}; expected true or false", path,
                                        name.empty() ? "invalid" : name));
         }
@@ -184,7 +184,7 @@ Configuration read_chart_pool(const ChartValues& values, const std::string& pref
          {"existingConfigmap", "existingSecretConfig", "extraEnvVarsCM", "extraEnvVarsSecret"}) {
         for (const std::string& path : {name, prefix + name}) {
             if (values[path].node.text.empty()) continue;
-            reading.refuse(
+            reading.reject(
                 values[path].file.path, values[path].node.line,
                 fmt::format("the settings are in a {} that {} names; expected them in the "
                             "values instead, or the broker's server.properties",

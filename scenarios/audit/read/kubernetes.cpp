@@ -157,7 +157,7 @@ private:
                 fmt::format("The {} {}, which is in no file, has no Kafka settings.", kind, name),
                 file_.path, reference.line);
         } else {
-            reading_.refuse(
+            reading_.reject(
                 file_.path, reference.line,
                 fmt::format("the ConfigMap {} may contain settings; expected its file too", name));
         }
@@ -242,7 +242,7 @@ private:
             if ((volume["secret"] || volume["projected"]) &&
                 (path.ends_with("/config") ||
                  has_any_part(path, "server.properties /secret-config /configmaps"))) {
-                reading_.refuse(
+                reading_.reject(
                     file_.path, volume.line,
                     "the settings may be in a Secret or a projected volume; expected a ConfigMap");
             }
@@ -294,7 +294,7 @@ private:
                                                     "/mnt/shared/config/server.properties")
                                      : path.ends_with(started);
             if (used || !(is_named || is_read)) {
-                return reading_.refuse(
+                return reading_.reject(
                     entry.file.path, entry.node.line,
                     fmt::format("cannot determine whether Kafka uses {}; expected one properties "
                                 "file that the command names",
@@ -311,7 +311,7 @@ private:
             if (path.empty() ||
                 !((started + "/").starts_with(path + "/") || path.ends_with("/server.properties")))
                 continue;
-            reading_.refuse(
+            reading_.reject(
                 file_.path, spec.line,
                 fmt::format("the settings are in the volume at {}; expected them in a ConfigMap",
                             path));
@@ -363,7 +363,7 @@ void add_pod_nodes(std::vector<Configuration> nodes, Reading& reading) {
         controllers += has_any_part(node["process.roles"], "controller") ? node.nodes : 0;
     for (Configuration& node : nodes) {
         const auto reject = [&](const std::string& key, const char* why) {
-            reading.refuse(node.settings.at(key).path, node.settings.at(key).line, key + why);
+            reading.reject(node.settings.at(key).path, node.settings.at(key).line, key + why);
         };
         const std::string zookeeper = node["zookeeper.connect"];
         // If a script computes the voters, the quorum consists of the controller pods or ZooKeeper.
@@ -402,7 +402,7 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
         const bool is_server = kind == "StatefulSet" || kind == "Deployment";
         if (kind == "Kustomization" ||
             ((is_server || kind == "ConfigMap") && pod.find(kind, name) != &each)) {
-            return reading.refuse(each.file.path, each.node.line,
+            return reading.reject(each.file.path, each.node.line,
                                   "patches are not applied; expected each resource once, as in the "
                                   "output of `kubectl kustomize`");
         }
@@ -414,7 +414,7 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
                                                                               spec["name"].text);
         for (const Yaml& spec : pod_spec["containers"].children) {
             if (is_server && spec["image"].is_empty()) {
-                return reading.refuse(
+                return reading.reject(
                     each.file.path, spec.line,
                     "the container has no image, so the manifest is invalid or a patch; expected "
                     "an image, or the output of `kubectl kustomize`");
@@ -433,7 +433,7 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
         }
     }
     if (nodes.empty()) {
-        reading.refuse(all[0].file.path, all[0].node.line,
+        reading.reject(all[0].file.path, all[0].node.line,
                        "no StatefulSet or Deployment runs a broker; " +
                            how_to_describe_broker(others) +
                            ". Also pass all ConfigMaps that the pods use");

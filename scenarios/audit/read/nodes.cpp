@@ -18,7 +18,7 @@ namespace {
 using model::config::ProcessRoles;
 using model::config::Scope;
 
-constexpr std::int32_t kMostNodesRead = 2000;
+constexpr std::int32_t kMaxNodesRead = 2000;
 
 std::int32_t unused_id(const std::vector<Node>& nodes) {
     std::set<std::int32_t> used;
@@ -125,7 +125,7 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     const auto present = std::ranges::count_if(nodes, &Node::is_controller);
     if (present >= std::max(quorum.size, 1)) return;
     if (!quorum.setting) {
-        return reading.refuse(configurations[0].path, configurations[0].line,
+        return reading.reject(configurations[0].path, configurations[0].line,
                               "no node is a controller; expected process.roles with controller, "
                               "controller.quorum.voters or zookeeper.connect");
     }
@@ -166,7 +166,7 @@ void Configuration::put_defaults(std::string_view defaults) {
 void Configuration::put_all(const InputFile& file, const Yaml& node, Reading& reading) {
     for (const Yaml& each : node.children) {
         if (each.key.empty() || each.kind == Yaml::Kind::kMap) {
-            return reading.refuse(
+            return reading.reject(
                 file.path, each.line,
                 fmt::format("{} has a list or a nested map; expected keys such as "
                             "min.insync.replicas with their values",
@@ -177,11 +177,11 @@ void Configuration::put_all(const InputFile& file, const Yaml& node, Reading& re
                 place_in(file, each, {}));
     }
     auto text = read_properties(node.text, file.path);
-    if (!text) return reading.refuse(file.path, node.line, text.error().message);
+    if (!text) return reading.reject(file.path, node.line, text.error().message);
     const bool has_lines = is_block_of_text(file, node);
     const auto line_in_file = [&](int own) { return node.line + (has_lines ? own : 0); };
     if (const auto other = line_of_other_format(node.text)) {
-        return reading.refuse(file.path, line_in_file(*other),
+        return reading.reject(file.path, line_in_file(*other),
                               node.key + " has a template or other text; expected key=value");
     }
     for (const int each : overridden_lines(node.text)) {
@@ -210,7 +210,7 @@ void add_nodes(const std::vector<Configuration>& configurations, Reading& readin
     std::vector<Node>& nodes = deployment.nodes;
     const Configuration& first = configurations.at(0);
     if (!nodes.empty()) {
-        return reading.refuse(first.path, first.line,
+        return reading.reject(first.path, first.line,
                               "another source describes the brokers too; expected one cluster");
     }
     check_one_cluster(configurations, reading);
@@ -219,19 +219,19 @@ void add_nodes(const std::vector<Configuration>& configurations, Reading& readin
         for (const auto& [earlier, later] : each.overrides) reading.note_override(earlier, later);
         Node node = configured_node(each, reading);
         if (node.id >= 0 && std::ranges::count(nodes, node.id, &Node::id) > 0) {
-            reading.refuse(each.path, each.line,
+            reading.reject(each.path, each.line,
                            fmt::format("a second node has the id {}; expected the nodes of one "
                                        "cluster",
                                        node.id));
         }
-        if (std::ssize(nodes) + each.nodes > kMostNodesRead) {
-            return reading.refuse(each.path, each.line, "too many nodes; expected at most 2000");
+        if (std::ssize(nodes) + each.nodes > kMaxNodesRead) {
+            return reading.reject(each.path, each.line, "too many nodes; expected at most 2000");
         }
         for (std::int32_t i = 0; i < each.nodes; ++i, node.id = -1) nodes.push_back(node);
         deployment.sections.push_back(each.section);
     }
     if (std::ranges::none_of(nodes, &Node::is_broker)) {
-        return reading.refuse(first.path, first.line, "no node is a broker; expected at least one");
+        return reading.reject(first.path, first.line, "no node is a broker; expected at least one");
     }
     for (Node& node : nodes) {
         if (node.id < 0) node.id = unused_id(nodes);
@@ -241,7 +241,7 @@ void add_nodes(const std::vector<Configuration>& configurations, Reading& readin
         assume_three_racks(name + " is not resolved", first.path, first.line, reading);
     }
     if (deployment.zookeepers > 0 && deployment.version >= KafkaVersion{4, 0}) {
-        reading.refuse(first.path, first.line,
+        reading.reject(first.path, first.line,
                        "Kafka 4 cannot use ZooKeeper; expected an older release, or controllers");
     }
 }
@@ -261,13 +261,13 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
                 .path = file.path,
                 .line = declaration.line};
     topic.replication_factor = static_cast<std::int16_t>(
-        std::min(number(replicas_key, "default.replication.factor"), kMostNodesRead));
+        std::min(number(replicas_key, "default.replication.factor"), kMaxNodesRead));
     if (!declaration[replicas_key] && reading.deployment.nodes.empty()) {
         reading.assume(Note::Weight::kLoss,
                        "A topic that sets no replication factor has one replica.", file.path,
                        declaration.line);
     }
-    if (name.empty()) reading.refuse(file.path, declaration.line, "the topic has no name");
+    if (name.empty()) reading.reject(file.path, declaration.line, "the topic has no name");
     reading.ignore_unread(file, declaration, "name topicName partitions config " + replicas_key);
     Configuration own{.path = file.path, .section = {.scope = Scope::kTopic, .topic = name}};
     own.put_all(file, declaration["config"], reading);
@@ -337,8 +337,8 @@ void match_brokers_with_replicas(Reading& reading) {
             nodes, [&](const Node& node) { return node.is_broker() && !named.contains(node.id); });
         if (idle == nodes.end()) {
             if (source(Format::kServerProperties) == deployment.sources.end() ||
-                std::ssize(nodes) >= kMostNodesRead) {
-                return reading.refuse(topics->path, 0,
+                std::ssize(nodes) >= kMaxNodesRead) {
+                return reading.reject(topics->path, 0,
                                       fmt::format("the replicas are on {} brokers, but the cluster "
                                                   "has fewer; expected its topics",
                                                   named.size()));
@@ -360,7 +360,7 @@ void check_stated_brokers(Reading& reading) {
     const auto stated = reading.deployment.stated_brokers;
     const auto brokers = std::ranges::count_if(reading.deployment.nodes, &Node::is_broker);
     if (!stated || brokers == 0 || brokers == *stated) return;
-    reading.refuse("--brokers", 0,
+    reading.reject("--brokers", 0,
                    fmt::format("the number of brokers in the input is {}, not {}; expected the "
                                "same number, or no --brokers",
                                brokers, *stated));

@@ -88,7 +88,7 @@ const Written* quorum_setting_of(const Configuration& node) {
 
 void check_one_cluster(const std::vector<Configuration>& nodes, Reading& reading) {
     const auto reject = [&](const Written& own, const Written& other) {
-        reading.refuse(own.path, own.line,
+        reading.reject(own.path, own.line,
                        fmt::format("{} contradicts {} in line {} of {}; {}", own.key, other.key,
                                    other.line, other.path, kExpectedOneCluster));
     };
@@ -183,7 +183,7 @@ void merge_topics(Reading& reading) {
                             topic.name, origin_of_topic(used)),
                 topic.path, topic.line);
         } else if (!is_topic_part_of(topic, used) || !is_topic_part_of(used, topic)) {
-            reading.refuse(
+            reading.reject(
                 topic.path, topic.line,
                 fmt::format("the topic {} has other replicas or settings in {}; expected one "
                             "definition. Remove one of them, or audit each cluster separately",

@@ -33,18 +33,18 @@ const std::array kReaders = {
 const std::array kClusterReaders = {&kComposeReader,   &kStrimziReader, &kKubernetesReader,
                                     &kTerraformReader, &kHelmReader,    &kServerPropertiesReader};
 
-constexpr std::size_t kMostFileBytes = 64 << 20;
-constexpr std::size_t kMostYamlBytes = 8 << 20;
+constexpr std::size_t kMaxFileBytes = 64 << 20;
+constexpr std::size_t kMaxYamlBytes = 8 << 20;
 /// The number of lines is limited, because parsing properties takes quadratic time.
-constexpr std::size_t kMostPropertyLines = 10'000;
+constexpr std::size_t kMaxPropertyLines = 10'000;
 
-/// Reads a file. Stops once it has read more than kMostFileBytes, because a device or a pipe may
+/// Reads a file. Stops once it has read more than kMaxFileBytes, because a device or a pipe may
 /// never end.
 sim::Result<std::string, std::string> read_limited(const std::string& path) {
     auto file = TRY(os::open_input(path));
     std::string text;
     std::array<char, 1 << 16> block;
-    while (text.size() <= kMostFileBytes && file.read(block.data(), block.size()).gcount() > 0) {
+    while (text.size() <= kMaxFileBytes && file.read(block.data(), block.size()).gcount() > 0) {
         text.append(block.data(), static_cast<std::size_t>(file.gcount()));
     }
     return os::check_all_read(file, path).map([&] { return std::move(text); });
@@ -57,7 +57,7 @@ struct ParsedFile {
 };
 
 sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
-    if (bytes.size() > kMostFileBytes) return sim::Failure(std::string("it has more than 64 MiB"));
+    if (bytes.size() > kMaxFileBytes) return sim::Failure(std::string("it has more than 64 MiB"));
     if (bytes.find('\0') != bytes.npos) return sim::Failure(std::string("it is binary, or UTF-16"));
     if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
     ParsedFile parsed{.file = {.path = path}};
@@ -65,7 +65,7 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     // The number of lines like "key: value", minus the number of lines like "key=value".
     std::ptrdiff_t more_colons = 0;
     while (!bytes.empty()) {
-        if (parsed.file.lines.size() > kMostFileBytes / 32) {
+        if (parsed.file.lines.size() > kMaxFileBytes / 32) {
             return sim::Failure(std::string("it has too many lines"));
         }
         const std::string_view line = bytes.substr(0, bytes.find_first_of("\r\n"));
@@ -80,7 +80,7 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         const std::size_t mark = line.find_first_of(":=#");
         if (mark != line.npos && line[mark] != '#') more_colons += line[mark] == ':' ? 1 : -1;
     }
-    if (text.size() <= kMostYamlBytes) {
+    if (text.size() <= kMaxYamlBytes) {
         auto documents = read_yaml(text, path);
         if (documents)
             parsed.file.documents = std::move(*documents);
@@ -95,7 +95,7 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         return std::ranges::any_of(document.children,
                                    [](const Yaml& each) { return !each.children.empty(); });
     });
-    if (parsed.file.lines.size() <= kMostPropertyLines && !parsed.syntax_error && !is_nested) {
+    if (parsed.file.lines.size() <= kMaxPropertyLines && !parsed.syntax_error && !is_nested) {
         auto properties = read_properties(text, path);
         if (!properties) {
             parsed.syntax_error = properties.error();
@@ -211,7 +211,7 @@ std::optional<InputFile> read_beside(const InputFile& from, int line, const std:
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
     if (const auto allowed = confine_path(path, compose_projects(reading.deployment)); !allowed) {
-        reading.refuse(from.path, line, allowed.error());
+        reading.reject(from.path, line, allowed.error());
         return std::nullopt;
     }
     reading.deployment.side_files.insert(path);

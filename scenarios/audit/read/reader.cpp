@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/key_text.h"
 #include "model/config/ranges.h"
 #include "model/config/value.h"
@@ -39,7 +39,7 @@ const Yaml* replication_setting_in(const Yaml& node) {
 
 void note_stray_line(Reading& reading, model::config::Scope scope, const Written& setting) {
     if ((scope == Scope::kBroker || scope == Scope::kTopic) && names_replication(setting.key)) {
-        return reading.refuse(
+        return reading.reject(
             setting.path, setting.line,
             "this line seems to configure replication, but Kafka would ignore it; "
             "expected a key such as default.replication.factor with a value");
@@ -67,7 +67,7 @@ void note_unknown_key(Reading& reading, model::config::Scope scope, const Writte
         const std::string rest = key.substr(at + prefix.size());
         if (decides_loss(rest) &&
             (find_key(Scope::kProducer, rest) || find_key(Scope::kConsumer, rest))) {
-            return reading.refuse(
+            return reading.reject(
                 setting.path, setting.line,
                 fmt::format("{} is a key of an application; expected {}", key, rest));
         }
@@ -116,7 +116,7 @@ std::vector<Manifest> manifests_in(std::span<const InputFile> files) {
     return found;
 }
 
-void Reading::refuse(const std::string& path, int line, std::string message) {
+void Reading::reject(const std::string& path, int line, std::string message) {
     FileError error{path, line, line == 0 ? 0 : 1, std::move(message)};
     if (errors.size() < 20 && !sim::contains(errors, error)) errors.push_back(error);
 }
@@ -140,7 +140,7 @@ void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_
         if (each.kind == Yaml::Kind::kMap && paths.find(" " + path + ".") != paths.npos) {
             ignore_unread(file, each, read, path + ".");
         } else if (const Yaml* found = replication_setting_in(each)) {
-            refuse(file.path, found->line,
+            reject(file.path, found->line,
                    fmt::format("{} seems to configure replication, but its effect is not known; {}",
                                path,
                                meant.empty() ? "expected it among the file's other Kafka settings"
@@ -188,43 +188,44 @@ void Reading::set(model::config::Scope scope, const Written& setting,
                   model::config::Settings& config) {
     using model::config::KeyType;
     const auto& [key, value, path, line] = setting;
-    const model::config::KeyFacts* facts = model::config::find_key(scope, key);
-    if (!facts && !model::config::find_listener_key(key) && may_be_secret(key, value)) {
+    const model::config::KeyDefinition* definition = model::config::find_key(scope, key);
+    if (!definition && !model::config::find_listener_key(key) && may_be_secret(key, value)) {
         return note_stray_line(*this, scope, setting);
     }
     // The table of keys omits the keys of authorizers and single listeners, and some old keys.
-    if (!facts && scope == Scope::kBroker &&
+    if (!definition && scope == Scope::kBroker &&
         !has_any_part(key, "listener.name. advertised.host.name advertised.port super.users .acl"))
         return note_unknown_key(*this, scope, setting);
     if (has_any_part(key,
                      "listener advertised. sasl. ssl. security. authorizer. super.users .acl "
                      "password secret principal. delegation.") ||
-        (facts && facts->type == KeyType::kPassword)) {
+        (definition && definition->type == KeyType::kPassword)) {
         ignored_names["Listeners, TLS, SASL and ACLs are not simulated"].insert(key);
         return;
     }
-    if (!facts) return note_unknown_key(*this, scope, setting);
+    if (!definition) return note_unknown_key(*this, scope, setting);
     // A free-text value can contain a secret, so keep it only if the simulation needs it.
-    const bool is_text = facts->type == KeyType::kString || facts->type == KeyType::kList ||
-                         facts->type == KeyType::kClass;
-    if (is_text && facts->documentation.empty()) {
+    const bool is_text = definition->type == KeyType::kString ||
+                         definition->type == KeyType::kList || definition->type == KeyType::kClass;
+    if (is_text && definition->documentation.empty()) {
         ignored_names["The values of these keys are not read"].insert(key);
     } else if (const std::string name = unresolved_in(value); name.empty()) {
         // The release is not known yet. keep_simulated_keys() applies its ranges.
-        auto text = canonical_text(*facts, value);
-        if (!text) text = canonical_text(in_release(model::config::Release::k3_9, *facts), value);
+        auto text = canonical_text(*definition, value);
+        if (!text)
+            text = canonical_text(in_release(model::config::Release::k3_9, *definition), value);
         if (text)
             config[key] = *text;
         else
-            refuse(path, line,
+            reject(path, line,
                    fmt::format("invalid value of {}; expected {}{}", key,
-                               model::config::allowed_values(*facts),
+                               model::config::allowed_values(*definition),
                                value.find('#') == value.npos
                                    ? ""
                                    : ". A comment needs its own line, because Kafka reads the "
                                      "text after # as a part of the value"));
     } else if (decides_loss(key)) {
-        refuse(
+        reject(
             path, line,
             fmt::format("{} depends on {}, which is not resolved; expected its value", key, name));
     } else {
@@ -237,7 +238,7 @@ std::int32_t Reading::count(const Written& setting, std::int32_t least) {
     const auto number = model::config::read_number(model::config::trimmed(setting.value));
     if (number && *number >= least && *number <= 100'000) return static_cast<std::int32_t>(*number);
     const std::string name = unresolved_in(setting.value);
-    refuse(setting.path, setting.line,
+    reject(setting.path, setting.line,
            fmt::format("{} {}; expected a number from {} to 100000", setting.key,
                        name.empty() ? "is missing or invalid"
                                     : "depends on " + name + ", which is not resolved",

@@ -60,7 +60,7 @@ struct Reading {
     /// For each ZooKeeper container, the text that lists the servers of its ensemble. May be empty.
     std::vector<std::string> ensembles = {};
 
-    void refuse(const std::string& path, int line, std::string message);
+    void reject(const std::string& path, int line, std::string message);
     /// assume() and ignore() add a note, unless a note with the same text already exists.
     void assume(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
     void ignore(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);

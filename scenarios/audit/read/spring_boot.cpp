@@ -195,7 +195,7 @@ public:
     void add_clients() {
         if (!has("spring.kafka.")) {
             const std::string why = inactive_.empty() ? "" : ". " + inactive_;
-            return reading_.refuse(path_, 0, "expected settings below spring.kafka" + why);
+            return reading_.reject(path_, 0, "expected settings below spring.kafka" + why);
         }
         if (has("spring.cloud.stream.")) {
             reading_.ignore(Note::Weight::kLoss,
@@ -304,9 +304,9 @@ private:
     // expanded text, and the name of the last property for which the default was used.
     std::pair<std::string, std::string> resolved(std::string text) const {
         // The limit is needed because properties can refer to each other in a cycle.
-        constexpr int kReplacementsMost = 32;
+        constexpr int kMaxReplacements = 32;
         std::string defaulted;
-        for (int round = 0; round < kReplacementsMost; ++round) {
+        for (int round = 0; round < kMaxReplacements; ++round) {
             const std::size_t begin = text.find("${");
             if (begin == text.npos) break;
             std::size_t end = begin + 2;

@@ -37,7 +37,7 @@ bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& sect
         const Yaml& type = volume["type"];
         if (type.text == "persistent-claim") continue;
         if (type.text != "ephemeral") {
-            reading.refuse(
+            reading.reject(
                 file.path, std::max(type.line, spec.line),
                 fmt::format("invalid type of storage{}{}; expected ephemeral, "
                             "persistent-claim or jbod",
@@ -87,7 +87,7 @@ void place_pool_size(const char* key, std::string_view role, std::vector<Configu
                                           Place{sizes[*chosen].edit, total - pools[*chosen].nodes});
 }
 
-bool is_of_cluster(const Manifest& resource, const std::string& cluster, Reading& reading) {
+bool concerns_cluster(const Manifest& resource, const std::string& cluster, Reading& reading) {
     const Yaml& label = resource.node["metadata"]["labels"]["strimzi.io/cluster"];
     if (cluster.empty() || !label || label.text == cluster) return true;
     reading.ignore(Note::Weight::kLoss,
@@ -115,12 +115,12 @@ std::vector<Manifest> node_pools_of(const Manifest& cluster, const std::vector<I
     std::vector<Manifest> pools;
     std::set<std::string> names;
     for (const Manifest& pool : strimzi_resources(files, "KafkaNodePool")) {
-        if (!is_of_cluster(pool, cluster.node["metadata"]["name"].text, reading)) continue;
+        if (!concerns_cluster(pool, cluster.node["metadata"]["name"].text, reading)) continue;
         pools.push_back(pool);
         check_same_owner({cluster, pools.front(), pool}, reading);
         const std::string& name = pool.node["metadata"]["name"].text;
         if (name.empty() || names.insert(name).second) continue;
-        reading.refuse(pool.file.path, pool.node.line,
+        reading.reject(pool.file.path, pool.node.line,
                        fmt::format("a second KafkaNodePool has the name {}; expected each resource "
                                    "once, as in the output of `kubectl kustomize`",
                                    name));
@@ -136,7 +136,7 @@ std::optional<KafkaVersion> strimzi_version(const Manifest& cluster, const char*
     const Yaml& node = own ? own : cluster.node["status"][in_status];
     const auto version = version_at(node.text);
     if (node && !version) {
-        reading.refuse(cluster.file.path, node.line,
+        reading.reject(cluster.file.path, node.line,
                        node.key + " is not resolved or invalid; expected a release such as 4.1");
     }
     return version;
@@ -146,7 +146,7 @@ void read_strimzi_cluster(const Manifest& cluster, const std::vector<InputFile>&
                           Reading& reading) {
     const auto& [file, root] = cluster;
     const Yaml& kafka = root["spec"]["kafka"];
-    if (!kafka) return reading.refuse(file.path, root.line, "expected spec.kafka");
+    if (!kafka) return reading.reject(file.path, root.line, "expected spec.kafka");
     reading.deployment.version = strimzi_version(cluster, "version", "kafkaVersion", reading);
     reading.deployment.metadata_version =
         strimzi_version(cluster, "metadataVersion", "kafkaMetadataVersion", reading);
@@ -177,7 +177,7 @@ void read_strimzi_cluster(const Manifest& cluster, const std::vector<InputFile>&
     const bool is_kraft = root["metadata"]["annotations"]["strimzi.io/kraft"].text == "enabled";
     if (pools.empty()) {
         if (!zookeeper || is_kraft) {
-            return reading.refuse(file.path, root.line,
+            return reading.reject(file.path, root.line,
                                   "the cluster has no nodes; expected its KafkaNodePools too");
         }
         add_pool(file, kafka, "broker");
@@ -205,7 +205,7 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
     const auto clusters = strimzi_resources(files, "Kafka");
     const auto topics = strimzi_resources(files, "KafkaTopic");
     if (clusters.size() > 1) {
-        return reading.refuse(
+        return reading.reject(
             clusters[1].file.path, clusters[1].node.line,
             fmt::format("a second resource of kind Kafka; {}", kExpectedOneCluster));
     }
@@ -214,7 +214,7 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
         const std::string& kind = root["kind"].text;
         if (kind == "Kafka" || kind == "KafkaTopic") continue;
         if (clusters.empty() && (topics.empty() || kind == "KafkaNodePool")) {
-            return reading.refuse(file.path, root.line,
+            return reading.reject(file.path, root.line,
                                   "no file has the resource of kind Kafka; expected it too");
         }
         if (kind != "KafkaNodePool")
@@ -223,7 +223,7 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
     for (const InputFile& file : files) {
         for (const Yaml& each : file.documents) {
             if (clusters.empty() && each["kind"].text == "StatefulSet") {
-                reading.refuse(file.path, each.line, "expected the StatefulSet in a separate file");
+                reading.reject(file.path, each.line, "expected the StatefulSet in a separate file");
             }
             if (each["items"] || each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
             reading.ignored_names["Other resources are not read"].insert(fmt::format(
@@ -233,11 +233,11 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
     const std::string cluster = clusters.empty() ? "" : clusters[0].node["metadata"]["name"].text;
     std::vector<Manifest> own;
     for (const Manifest& topic : topics) {
-        if (!is_of_cluster(topic, cluster, reading)) continue;
+        if (!concerns_cluster(topic, cluster, reading)) continue;
         own.push_back(topic);
         const Yaml& spec = topic.node["spec"];
         const Yaml& name = spec["topicName"] ? spec["topicName"] : topic.node["metadata"]["name"];
-        if (spec.line == 0) reading.refuse(topic.file.path, topic.node.line, "expected spec");
+        if (spec.line == 0) reading.reject(topic.file.path, topic.node.line, "expected spec");
         add_topic(topic.file, spec, name.text, "replicas", reading);
     }
     check_same_owner(own, reading);

@@ -40,7 +40,7 @@ void put_msk_configuration(const MskCluster& cluster, Configuration& brokers, Re
     if (info["arn"].is_empty() && unknown.text != "true" &&
         (info["arn"] || info.kind != Yaml::Kind::kMap))
         return;
-    const auto reject = [&](const char* why) { reading.refuse(brokers.path, brokers.line, why); };
+    const auto reject = [&](const char* why) { reading.reject(brokers.path, brokers.line, why); };
     // If a plan creates the configuration, the ARN is missing from both resources.
     auto found = terraform_resources(cluster.root_module, "aws_msk_configuration");
     std::erase_if(
@@ -84,7 +84,7 @@ void read_msk_cluster(const MskCluster& cluster, Reading& reading) {
     Deployment& deployment = reading.deployment;
     Configuration brokers{.path = cluster.file.path, .line = cluster.values.line};
     const std::string& release = cluster.values["kafka_version"].text;
-    const auto reject = [&](std::string why) { reading.refuse(brokers.path, brokers.line, why); };
+    const auto reject = [&](std::string why) { reading.reject(brokers.path, brokers.line, why); };
     const Yaml& count = cluster.values["number_of_broker_nodes"];
     deployment.version = version_at(release);
     if (!deployment.version || (!count && !deployment.stated_brokers)) {
@@ -144,7 +144,7 @@ void read_terraform(const std::vector<InputFile>& files, Reading& reading) {
         auto clusters = terraform_resources(module, "aws_msk_cluster");
         std::erase_if(clusters, [](const Yaml* each) { return (*each)["mode"].text == "data"; });
         if (clusters.size() != 1) {
-            return reading.refuse(
+            return reading.reject(
                 file.path, root.line,
                 root["resources"]
                     ? "this is a raw state file; expected the output of `terraform show -json`"

@@ -60,7 +60,7 @@ private:
         const bool is_command = has_any_part(line, "kafka-topics");
         if (has_any_part(line, "Partition: PartitionCount: Configs: Error") ||
             (!is_command && decides_loss(line))) {
-            reading_.refuse(file_.path, line_, "expected a whole line that begins with 'Topic:'");
+            reading_.reject(file_.path, line_, "expected a whole line that begins with 'Topic:'");
         }
         reading_.ignored_names["Lines of " + file_.path + " without a topic"].insert(
             std::to_string(line_));
@@ -96,7 +96,7 @@ private:
 
     void add_partition(const std::string& line) {
         if (!topic_ || described_field(line, "Topic:") != topic_->name) {
-            return reading_.refuse(file_.path, line_,
+            return reading_.reject(file_.path, line_,
                                    "expected a line with the PartitionCount of this topic first");
         }
         const auto ids = [&](const char* label) {
@@ -115,7 +115,7 @@ private:
             replicas.push_back(static_cast<std::int32_t>(id));
         }
         if (replicas.empty() || replicas.size() != listed.size()) {
-            reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
+            reading_.reject(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
         }
         // Lower the replication factor to the number of remaining replicas. During a reassignment,
         // the printed ReplicationFactor also counts the replicas that are being removed.
@@ -130,7 +130,7 @@ private:
         if (!topic_) return;
         const auto& assignment = topic_->assignment;
         if (!assignment.empty() && std::ssize(assignment) != topic_->partitions) {
-            reading_.refuse(file_.path, topic_->line,
+            reading_.reject(file_.path, topic_->line,
                             fmt::format("expected {} partitions of {}, but {} follow",
                                         topic_->partitions, topic_->name, assignment.size()));
         }

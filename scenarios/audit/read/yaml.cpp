@@ -49,8 +49,8 @@ public:
     void OnMapEnd() override { close(); }
 
 private:
-    static constexpr std::size_t kMostDepth = 100;
-    static constexpr std::size_t kMostBytes = 100'000'000;
+    static constexpr std::size_t kMaxDepth = 100;
+    static constexpr std::size_t kMaxBytes = 100'000'000;
 
     struct Open {
         Yaml node;  // The children of an open map alternate between keys and values.
@@ -65,12 +65,12 @@ private:
 
     void charge(const Yaml& node, const YAML::Mark& mark, std::size_t depth) {
         bytes_ += sizeof(Yaml) + node.key.size() + node.text.size();
-        if (bytes_ > kMostBytes || depth > kMostDepth) stop(mark, "too large with its aliases");
+        if (bytes_ > kMaxBytes || depth > kMaxDepth) stop(mark, "too large with its aliases");
         for (const Yaml& child : node.children) charge(child, mark, depth + 1);
     }
 
     void open(Open opened) {
-        if (open_.size() > kMostDepth) stop(opened.mark, "nested too deeply");
+        if (open_.size() > kMaxDepth) stop(opened.mark, "nested too deeply");
         open_.push_back(std::move(opened));
     }
 

@@ -19,11 +19,11 @@ using reports::Tone;
 /// The maximum number of input files in the summary. A longer list is shown in the details section.
 constexpr std::size_t kSourcesShown = 4;
 
-void add_audit_input(Document& document, const AuditResult& result, std::size_t sources_most) {
+void add_audit_input(Document& document, const AuditResult& result, std::size_t max_sources) {
     std::vector<std::string> sources;
     for (const Source& source : result.deployment.sources)
         sources.push_back(fmt::format("{} ({})", source.path, wording::format_name(source.format)));
-    std::vector<Document::Row> rows{{"Input", wording::listed(sources, sources_most)}};
+    std::vector<Document::Row> rows{{"Input", wording::listed(sources, max_sources)}};
     if (const std::string cluster = wording::cluster_text(result.deployment); !cluster.empty())
         rows.push_back({"Cluster", cluster});
     std::map<std::string, std::vector<std::string>> brokers;
@@ -75,7 +75,7 @@ public:
 
     void add_table() {
         Document::Row headings{"fault"};
-        for (const auto& names : wording::kHarmNames.values)
+        for (const auto& names : wording::kImpactNames.values)
             headings.emplace_back(std::string(names.heading));
         if (!advice_.empty()) headings.emplace_back("fix");
         std::vector<Document::Row> rows;
@@ -142,7 +142,7 @@ public:
         document_.heading("The faults", Document::Level::kDetail);
         document_.table({}, faults);
         for (const wording::Advice& advice : advice_) {
-            for (const wording::Place place : advice.places) add_example(advice, place);
+            for (const wording::CellPosition place : advice.places) add_example(advice, place);
         }
     }
 
@@ -159,8 +159,8 @@ private:
         return url;
     }
 
-    static std::string id_of(wording::Place place) {
-        return fmt::format("{}-{}", place.row->fault, wording::kHarmNames[place.harm].option);
+    static std::string id_of(wording::CellPosition place) {
+        return fmt::format("{}-{}", place.row->fault, wording::kImpactNames[place.impact].option);
     }
     static std::string id_of(const wording::Advice& advice) {
         return advice.fix ? fmt::format("fix-{}", advice.number)
@@ -174,8 +174,8 @@ private:
         if (const std::string why = wording::why_empty(row); !why.empty()) return {row.fault, why};
         Document::Row cells{row.fault};
         std::set<std::string> fixes;
-        for (const Harm harm : kAllHarms) {
-            const wording::Place place{&row, harm};
+        for (const ImpactKind impact : kAllImpacts) {
+            const wording::CellPosition place{&row, impact};
             Document::Cell& cell = cells.emplace_back(cell_text(place));
             if (place.is_unknown()) cell.tone = Tone::kUnsure;
             const wording::Advice* advice = advice_for(advice_, place);
@@ -192,7 +192,8 @@ private:
         document_.heading(title_of(advice));
         document_.anchor(id_of(advice));
         // The text names the worst impact first, so the example shows that impact.
-        const Cell& example = std::ranges::min(advice.places, {}, &wording::Place::harm).cell();
+        const Cell& example =
+            std::ranges::min(advice.places, {}, &wording::CellPosition::impact).cell();
         if (advice.fix) {
             document_.paragraph(
                 fmt::format("This prevents {}. {}", impacts_text(advice), evidence_of(advice)));
@@ -208,8 +209,9 @@ private:
             document_.code("See the problem", wording::replay_command(example.plan));
         Document::Row links;
         if (advice.shares_lines) links.emplace_back("The edits for this fix", "#shared-edits");
-        for (const wording::Place place : advice.places)
-            links.emplace_back("Example: " + harm_sentence(result_, place), "#" + id_of(place));
+        for (const wording::CellPosition place : advice.places)
+            links.emplace_back("Example: " + impact_kind_sentence(result_, place),
+                               "#" + id_of(place));
         document_.links(links);
     }
 
@@ -235,9 +237,10 @@ private:
         if (!bug.plan.empty()) document_.code("Replay", wording::replay_command(bug.plan));
     }
 
-    void add_example(const wording::Advice& advice, wording::Place place) {
+    void add_example(const wording::Advice& advice, wording::CellPosition place) {
         const Cell& cell = place.cell();
-        document_.heading("Example: " + harm_sentence(result_, place), Document::Level::kDetail);
+        document_.heading("Example: " + impact_kind_sentence(result_, place),
+                          Document::Level::kDetail);
         document_.anchor(id_of(place));
         document_.paragraph(
             fmt::format("This happened in {} of {} of {}.{}", cell.runs,
@@ -265,10 +268,10 @@ private:
 }  // namespace
 
 Document audit_document(const AuditResult& result, const ExampleFiles& files) {
-    const wording::Answer answer = wording::answer_of(result);
-    Document document(answer.tone, answer.label, answer.sentence);
-    document.paragraph(answer.detail);
-    document.paragraph(answer.survived);
+    const wording::Conclusion conclusion = wording::conclusion_of(result);
+    Document document(conclusion.tone, conclusion.label, conclusion.sentence);
+    document.paragraph(conclusion.detail);
+    document.paragraph(conclusion.survived);
     if (result.broken_run)
         document.code("Please report this run", wording::replay_command(result.broken_run->plan));
     document.footer();

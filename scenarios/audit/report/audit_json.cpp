@@ -88,26 +88,27 @@ struct AuditJson {
     }
 
     static Json of(const Cell& cell) {
-        return {{"runs", cell.runs},
-                {"groups", cell.groups},
-                {"concern", name_of(cell.concern, {"risk", "assumed-client", "beyond-replication",
-                                                   "redelivery"})},
-                {"cause", cell.cause},
-                {"plan", or_null(cell.plan)},
-                {"timeline", or_null(cell.timeline)},
-                {"report", or_null(cell.report)},
-                {"remedy",
-                 name_of(cell.remedy, {"not-needed", "found", "none", "out-of-time", "conflict"})},
-                {"fix", cell.fix ? of(*cell.fix) : Json()}};
+        return {
+            {"runs", cell.runs},
+            {"groups", cell.groups},
+            {"concern",
+             name_of(cell.concern, {"risk", "assumed-client", "beyond-replication", "redelivery"})},
+            {"cause", cell.cause},
+            {"plan", or_null(cell.plan)},
+            {"timeline", or_null(cell.timeline)},
+            {"report", or_null(cell.report)},
+            {"remedy",
+             name_of(cell.fix_status, {"not-needed", "found", "none", "out-of-time", "conflict"})},
+            {"fix", cell.fix ? of(*cell.fix) : Json()}};
     }
 
     static Json of(const Row& row) {
         Json json{{"fault", row.fault}, {"runs", row.runs}};
-        Json harms = Json::object(), plan, settings;
-        for (const Harm harm : kAllHarms) {
-            const Cell& cell = row.cells[harm];
-            const std::string name(wording::kHarmNames[harm].option);
-            if (wording::Place{&row, harm}.is_outage()) {
+        Json impacts = Json::object(), plan, settings;
+        for (const ImpactKind impact : kAllImpacts) {
+            const Cell& cell = row.cells[impact];
+            const std::string name(wording::kImpactNames[impact].option);
+            if (wording::CellPosition{&row, impact}.is_outage()) {
                 json[name.substr(0, name.find('-')) + "_outage_s"] = seconds(cell);
             } else {
                 std::string member = name;
@@ -115,11 +116,11 @@ struct AuditJson {
                 json[member] = cell.runs;
             }
             if (cell.runs == 0) continue;
-            if (harms.empty()) plan = or_null(cell.plan);
-            if (harms.empty() && cell.fix) {
+            if (impacts.empty()) plan = or_null(cell.plan);
+            if (impacts.empty() && cell.fix) {
                 for (const Change& each : cell.fix->changes) settings[each.key] = each.proposed;
             }
-            harms[name] = of(cell);
+            impacts[name] = of(cell);
         }
         json.update(Json{{"plan", plan},
                          {"fix", settings},
@@ -130,7 +131,7 @@ struct AuditJson {
                          {"unchecked", row.unchecked},
                          {"why_unchecked", or_null(row.why_unchecked)},
                          {"not_applicable", or_null(row.not_applicable)},
-                         {"harms", harms}});
+                         {"harms", impacts}});
         return json;
     }
 
@@ -155,12 +156,12 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
                     {"zookeepers", deployment.zookeepers},
                     {"clients", AuditJson::of(deployment.clients)},
                     {"groups", AuditJson::of(result.groups)}};
-    const wording::Answer answer = wording::answer_of(result);
+    const wording::Conclusion conclusion = wording::conclusion_of(result);
     const Json json{{"schema", 1},
                     {"git", git},
                     {"completed", result.is_completed},
-                    {"label", answer.label},
-                    {"answer", answer.sentence},
+                    {"label", conclusion.label},
+                    {"answer", conclusion.sentence},
                     {"read", read},
                     {"assumed", AuditJson::of(deployment.assumed)},
                     {"ignored", AuditJson::of(deployment.ignored)},

@@ -9,11 +9,11 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-std::string junit_body(const AuditResult& result, wording::Place place,
+std::string junit_body(const AuditResult& result, wording::CellPosition place,
                        const wording::Advice& advice) {
     const Cell& cell = place.cell();
     std::string text =
-        fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place), cell.runs,
+        fmt::format("{}, in {} of {}\n{}\n{}\n", impact_kind_sentence(result, place), cell.runs,
                     reports::count_of(place.row->runs, "run"), cell.cause, advice.title);
     if (cell.fix) {
         for (const wording::EditText& edit : wording::edit_texts(cell.fix->edits)) {
@@ -28,7 +28,7 @@ std::string junit_body(const AuditResult& result, wording::Place place,
 }  // namespace
 
 std::string audit_junit(const AuditResult& result, const std::string& git) {
-    const std::set<Harm>& fail_on = result.fail_on;
+    const std::set<ImpactKind>& fail_on = result.fail_on;
     JunitSuite suite{"assize.audit",
                      {{"git", git},
                       {"reproduce", result.reproduce},
@@ -38,21 +38,21 @@ std::string audit_junit(const AuditResult& result, const std::string& git) {
     const std::vector<wording::Advice> advice = wording::advice_of(result);
     for (const Row& row : result.rows) {
         auto& outcomes = suite.cases.emplace_back(JunitCase{row.fault}).outcomes;
-        if (!has_harm(row, fail_on) && may_have_harm(row, fail_on)) {
+        if (!has_impact(row, fail_on) && may_have_impact(row, fail_on)) {
             outcomes.push_back({"error", row.why_unchecked, "unchecked"});
         } else if (row.runs == 0) {
             outcomes.push_back({"skipped", wording::why_empty(row)});
-        } else if (!has_harm(row, fail_on) && !result.is_completed) {
+        } else if (!has_impact(row, fail_on) && !result.is_completed) {
             outcomes.push_back({"skipped", incomplete});
         }
         std::string tolerated;
-        for (const Harm harm : kAllHarms) {
-            const wording::Place place{&row, harm};
+        for (const ImpactKind impact : kAllImpacts) {
+            const wording::CellPosition place{&row, impact};
             if (place.cell().runs == 0) continue;
             const std::string body = junit_body(result, place, *advice_for(advice, place));
-            if (fail_on.contains(harm)) {
-                outcomes.push_back({"failure", harm_sentence(result, place),
-                                    std::string(wording::kHarmNames[harm].option), body});
+            if (fail_on.contains(impact)) {
+                outcomes.push_back({"failure", impact_kind_sentence(result, place),
+                                    std::string(wording::kImpactNames[impact].option), body});
             } else {
                 tolerated += body + "\n";
             }

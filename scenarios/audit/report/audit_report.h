@@ -16,12 +16,12 @@ namespace assize::scenarios::audit {
 
 /// Parses a list of impacts such as "lost,duplicated,write-outage". "any" means all impacts.
 /// Fails: a name is unknown. The error message gives this name and lists the valid names.
-sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
-/// Returns true if a run of `row` had one of `harms`.
-bool has_harm(const Row& row, const std::set<Harm>& harms);
-/// Returns true if `row` may have one of `harms` without the audit noticing, because some records
+sim::Result<std::set<ImpactKind>, std::string> parse_impacts(std::string_view names);
+/// Returns true if a run of `row` had one of `impacts`.
+bool has_impact(const Row& row, const std::set<ImpactKind>& impacts);
+/// Returns true if `row` may have one of `impacts` without the audit noticing, because some records
 /// were not checked.
-bool may_have_harm(const Row& row, const std::set<Harm>& harms);
+bool may_have_impact(const Row& row, const std::set<ImpactKind>& impacts);
 
 /// The files of the example runs. Only audit.html shows them.
 struct ExampleFiles {

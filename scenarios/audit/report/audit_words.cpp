@@ -167,24 +167,25 @@ std::string orchestration_text(const Orchestration& brokers) {
                        kAddresses[static_cast<std::size_t>(brokers.advertised.value)]);
 }
 
-std::vector<Place> harmed_places(const AuditResult& result) {
-    std::vector<Place> places;
-    for (const Harm harm : kAllHarms) {
+std::vector<CellPosition> affected_places(const AuditResult& result) {
+    std::vector<CellPosition> places;
+    for (const ImpactKind impact : kAllImpacts) {
         for (const Row& row : result.rows) {
-            if (row.cells[harm].runs > 0) places.push_back({&row, harm});
+            if (row.cells[impact].runs > 0) places.push_back({&row, impact});
         }
     }
-    sim::stable_sort(places, {}, [](Place place) { return urgency_of(*place.row, place.harm); });
+    sim::stable_sort(places, {},
+                     [](CellPosition place) { return urgency_of(*place.row, place.impact); });
     return places;
 }
 
-std::string harm_sentence(const AuditResult& result, Place place) {
-    return fmt::format("{} {}{}{}", place.row->subject, kHarmNames[place.harm].verb,
+std::string impact_kind_sentence(const AuditResult& result, CellPosition place) {
+    return fmt::format("{} {}{}{}", place.row->subject, kImpactNames[place.impact].verb,
                        of_topics(result, place.cell()),
                        place.cell().longest > kLongestFailover ? " for " + cell_text(place) : "");
 }
 
-std::string cell_text(Place place) {
+std::string cell_text(CellPosition place) {
     const Cell& cell = place.cell();
     if (place.is_unknown()) return "?";
     // A stuck consumer is an impact without a long outage. A short time would hide that impact.
@@ -218,16 +219,16 @@ std::string table_legend(const AuditResult& result) {
 std::vector<Advice> advice_of(const AuditResult& result) {
     std::vector<Advice> advice;
     int fixes = 0;
-    for (const Place place : harmed_places(result)) {
+    for (const CellPosition place : affected_places(result)) {
         const Cell& cell = place.cell();
         Advice own{0, "No fix was found in time; try a larger --budget"};
         if (cell.fix) {
             own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
         } else if (cell.concern == Concern::kRedelivery) {
             own = {0, "Consumers must tolerate records that are delivered again"};
-        } else if (cell.remedy == Cell::Remedy::kNone) {
+        } else if (cell.fix_status == Cell::FixStatus::kNone) {
             own = {0, "No setting helps"};
-        } else if (cell.remedy == Cell::Remedy::kConflict) {
+        } else if (cell.fix_status == Cell::FixStatus::kConflict) {
             own = {0, "A change helps, but not together with the other fixes"};
         }
         auto same = std::ranges::find_if(advice, [&](const Advice& each) {
@@ -241,7 +242,9 @@ std::vector<Advice> advice_of(const AuditResult& result) {
         same->places.push_back(place);
     }
     for (Advice& one : advice) {
-        const auto is_rare = [](Place place) { return place.row->frequency == Frequency::kRare; };
+        const auto is_rare = [](CellPosition place) {
+            return place.row->frequency == Frequency::kRare;
+        };
         if (one.fix && std::ranges::all_of(one.places, is_rare))
             one.title += ", for rare faults only";
         one.shares_lines = std::ranges::any_of(advice, [&](const Advice& other) {
@@ -253,9 +256,9 @@ std::vector<Advice> advice_of(const AuditResult& result) {
     return advice;
 }
 
-const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
+const Advice* advice_for(const std::vector<Advice>& advice, CellPosition place) {
     for (const Advice& each : advice) {
-        for (const Place other : each.places) {
+        for (const CellPosition other : each.places) {
             if (&other.cell() == &place.cell()) return &each;
         }
     }
@@ -263,11 +266,12 @@ const Advice* advice_for(const std::vector<Advice>& advice, Place place) {
 }
 
 std::string impacts_text(const Advice& advice) {
-    std::map<Harm, Texts> faults;
-    for (const Place place : advice.places) faults[place.harm].push_back(place.row->fault);
+    std::map<ImpactKind, Texts> faults;
+    for (const CellPosition place : advice.places) faults[place.impact].push_back(place.row->fault);
     Texts phrases;
-    for (const auto& [harm, names] : faults) {
-        phrases.push_back(fmt::format("{} ({})", kHarmNames[harm].noun, fmt::join(names, ", ")));
+    for (const auto& [impact, names] : faults) {
+        phrases.push_back(
+            fmt::format("{} ({})", kImpactNames[impact].noun, fmt::join(names, ", ")));
     }
     return reports::listed(phrases);
 }
@@ -278,7 +282,7 @@ std::string evidence_of(const Advice& advice) {
     constexpr std::int64_t kFewRuns = 5;
     // The cells of a row share the same runs, so count each row only once.
     std::map<std::string, std::int64_t> by_row;
-    for (const Place place : advice.places) {
+    for (const CellPosition place : advice.places) {
         std::int64_t& runs = by_row[place.row->fault];
         runs = std::max(runs, place.cell().fix->runs);
     }
@@ -366,18 +370,18 @@ std::string replay_command(const std::string& plan) {
 
 namespace assize::scenarios::audit {
 
-sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
-    std::set<Harm> harms;
+sim::Result<std::set<ImpactKind>, std::string> parse_impacts(std::string_view names) {
+    std::set<ImpactKind> impacts;
     for (std::size_t from = 0; from <= names.size();) {
         const std::string_view name = names.substr(from, names.find(',', from) - from);
         from += name.size() + 1;
         std::string known;
         bool is_known = false;
-        for (const Harm harm : kAllHarms) {
-            const std::string_view option = wording::kHarmNames[harm].option;
+        for (const ImpactKind impact : kAllImpacts) {
+            const std::string_view option = wording::kImpactNames[impact].option;
             known += fmt::format("{}, ", option);
             if (name != option && name != "any") continue;
-            harms.insert(harm);
+            impacts.insert(impact);
             is_known = true;
         }
         if (!is_known) {
@@ -385,16 +389,18 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
                 fmt::format("\"{}\" is not an impact; expected {}or any", name, known));
         }
     }
-    return harms;
+    return impacts;
 }
 
-bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
-    return std::ranges::any_of(harms,
-                               [&](Harm harm) { return wording::Place{&row, harm}.is_unknown(); });
+bool may_have_impact(const Row& row, const std::set<ImpactKind>& impacts) {
+    return std::ranges::any_of(impacts, [&](ImpactKind impact) {
+        return wording::CellPosition{&row, impact}.is_unknown();
+    });
 }
 
-bool has_harm(const Row& row, const std::set<Harm>& harms) {
-    return std::ranges::any_of(harms, [&](Harm harm) { return row.cells[harm].runs > 0; });
+bool has_impact(const Row& row, const std::set<ImpactKind>& impacts) {
+    return std::ranges::any_of(impacts,
+                               [&](ImpactKind impact) { return row.cells[impact].runs > 0; });
 }
 
 }  // namespace assize::scenarios::audit

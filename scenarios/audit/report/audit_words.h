@@ -11,7 +11,7 @@
 /// The wording that all audit reports share. Returned values point into the AuditResult.
 namespace assize::scenarios::audit::wording {
 
-struct HarmNames {
+struct ImpactNames {
     std::string_view option;   // The name that --fail-on accepts.
     std::string_view heading;  // The column heading in the table.
     /// The verb phrase for the impact. A sentence consists of Row::subject, this phrase, and the
@@ -20,7 +20,7 @@ struct HarmNames {
     std::string_view noun;
 };
 
-inline constexpr ByHarm<HarmNames> kHarmNames{{{
+inline constexpr ByImpact<ImpactNames> kImpactNames{{{
     {"lost", "lost", "loses acknowledged records", "lost records"},
     {"not-recovered", "stuck", "leaves a cluster that does not recover", "a failure to recover"},
     {"duplicated", "duplicated", "duplicates records", "duplicates"},
@@ -32,19 +32,23 @@ inline constexpr ByHarm<HarmNames> kHarmNames{{{
 }}};
 
 /// Identifies a cell of the audit's table by its row (a fault) and its column (an impact).
-struct Place {
+struct CellPosition {
     const Row* row;
-    Harm harm;
+    ImpactKind impact;
 
-    const Cell& cell() const { return row->cells[harm]; }
+    const Cell& cell() const { return row->cells[impact]; }
     /// Returns true if the audit cannot rule out the impact. No run showed the impact, but some
     /// records were not checked and could be affected.
     bool is_unknown() const {
-        return cell().runs == 0 && row->unchecked > 0 && is_harm_to_records(harm);
+        return cell().runs == 0 && row->unchecked > 0 && affects_records(impact);
     }
-    bool is_outage() const { return harm == Harm::kWriteOutage || harm == Harm::kReadOutage; }
+    bool is_outage() const {
+        return impact == ImpactKind::kWriteOutage || impact == ImpactKind::kReadOutage;
+    }
     /// Returns true if the impact is a risk to the data, and not only to the availability.
-    bool is_severe() const { return cell().concern == Concern::kRisk && harm < Harm::kWriteOutage; }
+    bool is_severe() const {
+        return cell().concern == Concern::kRisk && impact < ImpactKind::kWriteOutage;
+    }
 };
 
 /// An edit as the report shows it. Identical edits at several lines of a file are combined.
@@ -60,12 +64,12 @@ struct Advice {
     std::string title;  // For example, "Set min.insync.replicas=2 (now 1)" or "No setting helps".
     const Fix* fix = nullptr;  // The fix of the first cell in `places`, or null.
     /// The table cells that this advice covers, most urgent first. The list is never empty.
-    std::vector<Place> places = {};
+    std::vector<CellPosition> places = {};
     /// True if the edits of this fix would undo or duplicate the edits of another fix.
     bool shares_lines = false;
 };
 
-struct Answer {
+struct Conclusion {
     reports::Tone tone;
     std::string label;     // For example, "AT RISK".
     std::string sentence;  // For example, "One lost disk loses acknowledged records of 14 topics".
@@ -85,14 +89,14 @@ std::string orchestration_text(const Orchestration& brokers);
 /// Returns true if the row has runs, no unchecked records, and no impact except for redeliveries.
 bool is_survived(const Row& row);
 /// Returns the cells that have an impact, most urgent first.
-std::vector<Place> harmed_places(const AuditResult& result);
-Answer answer_of(const AuditResult& result);
+std::vector<CellPosition> affected_places(const AuditResult& result);
+Conclusion conclusion_of(const AuditResult& result);
 /// Returns a sentence such as "One crash duplicates records of 2 topics".
 /// Requires: at least one run had the cell's impact.
-std::string harm_sentence(const AuditResult& result, Place place);
+std::string impact_kind_sentence(const AuditResult& result, CellPosition place);
 /// Returns the text of a cell: a count of runs such as "3/20", the duration of an outage, or "?" if
 /// the result is unknown.
-std::string cell_text(Place place);
+std::string cell_text(CellPosition place);
 /// Returns the reason why a row has no results. Returns an empty string if the row has results.
 std::string why_empty(const Row& row);
 /// Returns the sentences below the table.
@@ -101,7 +105,7 @@ std::string table_legend(const AuditResult& result);
 /// Groups all cells that have an impact by their advice, in the order of urgency_of().
 std::vector<Advice> advice_of(const AuditResult& result);
 /// Returns the advice that covers the cell, or null if no advice covers it.
-const Advice* advice_for(const std::vector<Advice>& advice, Place place);
+const Advice* advice_for(const std::vector<Advice>& advice, CellPosition place);
 /// Returns a text such as "lost records (power-loss, disk-loss) and duplicates (crash)".
 std::string impacts_text(const Advice& advice);
 /// Returns a sentence about the runs that tested the fix. Requires: the advice has a fix.

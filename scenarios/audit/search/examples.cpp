@@ -13,13 +13,13 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns the index of the run that shows `harm` most clearly. Prefers the first run in which
-/// `harm` is the worst impact, because the report of a run starts with its worst impact.
-std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
-    const auto distraction = [&](const RunHarm* run) {
-        int weight = run->has(harm) ? 0 : 1;
-        for (const auto& each : kHarmsToRecords) {
-            weight = 2 * weight + (each.harm < harm && run->has(each.harm) ? 1 : 0);
+/// Returns the index of the run that shows `impact` most clearly. Prefers the first run in which
+/// `impact` is the worst impact, because the report of a run starts with its worst impact.
+std::size_t clearest_run(const std::vector<const ImpactColumns*>& runs, ImpactKind impact) {
+    const auto distraction = [&](const ImpactColumns* run) {
+        int weight = run->has(impact) ? 0 : 1;
+        for (const auto& each : kRecordImpacts) {
+            weight = 2 * weight + (each.kind < impact && run->has(each.kind) ? 1 : 0);
         }
         return weight;
     };
@@ -43,14 +43,14 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
       folder_(std::move(folder)),
       program_(std::move(program)),
       workers_(workers) {
-    for (const Harm harm : kAllHarms) {
+    for (const ImpactKind impact : kAllImpacts) {
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
-            if (result.rows[row].cells[harm].runs == 0) continue;
+            if (result.rows[row].cells[impact].runs == 0) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
-                                   clearest_run(runs.unchanged(row), harm)};
+                                   clearest_run(runs.unchanged(row), impact)};
             auto* same = sim::find_by(chosen_, job, &Example::job);
             Example& example = same ? *same : chosen_.emplace_back(Example{job, {}});
-            example.harms.push_back(harm);
+            example.impacts.push_back(impact);
         }
     }
 }
@@ -62,14 +62,15 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     chosen_.pop_front();
     Plan plan = runs_.plan(example.job);
     plan.scenario = result_.rows[example.job.row].fault;
-    RunHarm shown = *runs_.find(example.job);
+    ImpactColumns shown = *runs_.find(example.job);
 
     // Preserve the violations as well as the impacts. Otherwise shrinking could find a simpler but
     // different cause, such as a fault before a group's first commit.
     const auto shows_all = [&](const Outcome& outcome) {
-        const RunHarm run = harm_of(outcome, runs_.release());
+        const ImpactColumns run = impact_of(outcome, runs_.release());
         return std::ranges::includes(run.violations, shown.violations) &&
-               std::ranges::all_of(example.harms, [&](Harm harm) { return run.has(harm); });
+               std::ranges::all_of(example.impacts,
+                                   [&](ImpactKind impact) { return run.has(impact); });
     };
     const Shrunk shrunk = shrink(plan, {},
                                  {.workers = workers_,
@@ -85,26 +86,26 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
             run_in_worker(shrunk.plan, {.limits = RowRuns::kLimits, .interrupted = stop});
         if (shows_all(outcome)) {
             plan = shrunk.plan;
-            shown = harm_of(outcome, runs_.release());
+            shown = impact_of(outcome, runs_.release());
         }
     }
 
     const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
     const std::string path = run.string() + ".toml";
     TRY(write_plan(path, plan, result_));
-    std::map<Harm, Cell*> cells;
-    for (const Harm harm : example.harms) {
-        Cell& cell = result_.rows[example.job.row].cells[harm];
+    std::map<ImpactKind, Cell*> cells;
+    for (const ImpactKind impact : example.impacts) {
+        Cell& cell = result_.rows[example.job.row].cells[impact];
         cell.plan = path;
-        cell.cause = shown.columns[harm].cause;
-        cells[harm] = &cell;
+        cell.cause = shown.columns[impact].cause;
+        cells[impact] = &cell;
     }
     if (program_.empty()) return {};
     const auto on_written = [this, cells, shown, run] {
-        for (const auto& [harm, cell] : cells) {
+        for (const auto& [impact, cell] : cells) {
             cell->report = run / kReportFile;
             cell->timeline = run / kTimelineSvgFile;
-            queue_timeline(*cell, shown.columns[harm], run);
+            queue_timeline(*cell, shown.columns[impact], run);
         }
     };
     waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});
@@ -113,7 +114,7 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
 
 /// Queues the drawing of a timeline that shows the cell's impact. The run's default timeline is not
 /// enough, because it shows the run's worst impact, which may be a different impact.
-void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
+void Examples::queue_timeline(Cell& cell, const ImpactColumns::Column& shown,
                               const std::filesystem::path& run) {
     if (shown.property.empty()) return;
     const std::string path = run / (shown.property + ".svg");

@@ -49,7 +49,7 @@ public:
 private:
     struct Example {
         RowRuns::Job job;
-        std::vector<Harm> harms;
+        std::vector<ImpactKind> impacts;
     };
     /// An invocation of `program_` that writes a timeline or a report.
     struct Drawing {
@@ -57,7 +57,8 @@ private:
         std::function<void()> on_written;
     };
 
-    void queue_timeline(Cell& cell, const RunHarm::Column& shown, const std::filesystem::path& run);
+    void queue_timeline(Cell& cell, const ImpactColumns::Column& shown,
+                        const std::filesystem::path& run);
 
     const RowRuns& runs_;
     AuditResult& result_;

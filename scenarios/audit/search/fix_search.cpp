@@ -63,19 +63,19 @@ bool FixSearch::search(AuditResult& result, const RowRuns::Stop& stop) {
 
 void FixSearch::set_goals(const AuditResult& result) {
     goals_.clear();
-    for (const Harm harm : kAllHarms) {
-        const auto is_clear = [&](const Row& row) { return row.cells[harm].runs == 0; };
+    for (const ImpactKind impact : kAllImpacts) {
+        const auto is_clear = [&](const Row& row) { return row.cells[impact].runs == 0; };
         if (std::ranges::all_of(result.rows, is_clear)) continue;
         // For data loss, the fixes change only the affected topics. For other impacts, the fixes
         // may change any topic, because the cause can be an internal topic. All rows get the same
         // candidates, so that their fixes are similar.
         std::set<std::size_t> groups;
         for (const Row& row : result.rows) {
-            const Indexes& harmed = row.cells[harm].groups;
-            if (harm == Harm::kLost) groups.insert(harmed.begin(), harmed.end());
+            const Indexes& affected = row.cells[impact].groups;
+            if (impact == ImpactKind::kLost) groups.insert(affected.begin(), affected.end());
         }
         Set set;
-        for (Candidate& each : candidate_changes(runs_.deployment(), runs_.cluster(), harm,
+        for (Candidate& each : candidate_changes(runs_.deployment(), runs_.cluster(), impact,
                                                  Indexes(groups.begin(), groups.end()))) {
             const auto known = std::ranges::find(candidates_, each);
             set.push_back(static_cast<std::size_t>(known - candidates_.begin()));
@@ -84,40 +84,42 @@ void FixSearch::set_goals(const AuditResult& result) {
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
             if (is_clear(result.rows[row])) continue;
             Goal goal{.row = row,
-                      .harm = harm,
+                      .impact = impact,
                       .candidates = set,
-                      .has_loss = result.rows[row].cells[Harm::kLost].runs > 0};
+                      .has_loss = result.rows[row].cells[ImpactKind::kLost].runs > 0};
             std::erase_if(goal.candidates, [&](std::size_t each) {
                 return !can_affect(candidates_[each], result.rows[row].fault);
             });
-            const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+            const std::vector<const ImpactColumns*> runs = runs_.unchanged(row);
             for (std::size_t run = 0; run < runs.size(); ++run) goal.runs.push_back(run);
-            sim::stable_partition(goal.runs, [&](std::size_t run) { return runs[run]->has(harm); });
+            sim::stable_partition(goal.runs,
+                                  [&](std::size_t run) { return runs[run]->has(impact); });
             goals_.push_back(std::move(goal));
         }
     }
-    sim::stable_sort(
-        goals_, {}, [&](const Goal& goal) { return urgency_of(result.rows[goal.row], goal.harm); });
+    sim::stable_sort(goals_, {}, [&](const Goal& goal) {
+        return urgency_of(result.rows[goal.row], goal.impact);
+    });
 }
 
 void FixSearch::fix_each() {
-    using enum Cell::Remedy;
+    using enum Cell::FixStatus;
     std::size_t most = 0;
     for (Goal& goal : goals_) {
         is_waiting_ = false;
         goal.fix = smallest_fix(goal, {});
-        Set& earlier = earlier_fixes_[{goal.row, goal.harm}];
+        Set& earlier = earlier_fixes_[{goal.row, goal.impact}];
         if (!is_waiting_) earlier = goal.fix;
         const auto refutes_earlier = [&](std::size_t run) {
             return refutes(goal, {*cluster_with(earlier), goal.row, run});
         };
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
-        goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
+        goal.fix_status = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
         // Finding a fix for data loss may take many small batches of runs, so each batch should end
         // quickly. Limit the batch, so that less urgent goals get only the workers that would
         // otherwise be idle.
-        if (goal.harm == Harm::kLost && is_waiting_)
+        if (goal.impact == ImpactKind::kLost && is_waiting_)
             most = std::max(wanted_.size(), runs_.workers());
     }
     if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
@@ -127,25 +129,26 @@ void FixSearch::fix_each() {
 /// cell. If there is no other fix, or if the impact comes back a second time, resolve_conflict()
 /// drops one of the conflicting fixes.
 void FixSearch::reconcile() {
-    std::set<std::pair<std::size_t, Harm>> replaced;
+    std::set<std::pair<std::size_t, ImpactKind>> replaced;
     while (true) {
         const Set all = all_fixes();
-        Goal* harmed = nullptr;
+        Goal* affected = nullptr;
         for (Goal& goal : goals_) {
             is_waiting_ = false;
-            if (!goal.fix.empty() && refuting_run(goal, all, goal.runs) && !harmed) harmed = &goal;
+            if (!goal.fix.empty() && refuting_run(goal, all, goal.runs) && !affected)
+                affected = &goal;
         }
         if (!wanted_.empty()) return;
-        if (!harmed) {
+        if (!affected) {
             reconciled_ = all;
             return;
         }
-        const bool is_first = replaced.emplace(harmed->row, harmed->harm).second;
-        const Set other = is_first ? smallest_fix(*harmed, all) : Set{};
+        const bool is_first = replaced.emplace(affected->row, affected->impact).second;
+        const Set other = is_first ? smallest_fix(*affected, all) : Set{};
         if (is_waiting_) return;
-        if (other.empty()) resolve_conflict(*harmed, all);
+        if (other.empty()) resolve_conflict(*affected, all);
         if (is_waiting_) return;
-        if (!other.empty()) harmed->fix = other;
+        if (!other.empty()) affected->fix = other;
     }
 }
 
@@ -160,7 +163,7 @@ void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
         for (Goal& each : goals_) {
             if (sim::contains(each.fix, candidate)) users.push_back(&each);
         }
-        const auto is_as_bad = [&](const Goal* user) { return user->harm <= goal.harm; };
+        const auto is_as_bad = [&](const Goal* user) { return user->impact <= goal.impact; };
         if (std::ranges::any_of(users, is_as_bad)) continue;
         if (refuting_run(goal, without_index(all, candidate), goal.runs)) continue;
         losers = users;
@@ -169,7 +172,7 @@ void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     if (is_waiting_) return;
     for (Goal* each : losers) {
         each->fix.clear();
-        each->remedy = Cell::Remedy::kConflict;
+        each->fix_status = Cell::FixStatus::kConflict;
     }
 }
 
@@ -221,19 +224,19 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
 /// Returns true if the job's result shows that the change does not fix the goal's cell. Returns
 /// false if the job has not been run yet.
 bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
-    const RunHarm* run = runs_.find(job);
+    const ImpactColumns* run = runs_.find(job);
     if (!run) return false;
-    const RunHarm& before = *runs_.find({RowRuns::kUnchanged, job.row, job.run});
+    const ImpactColumns& before = *runs_.find({RowRuns::kUnchanged, job.row, job.run});
     // Reject a change that leaves the cluster down or unreadable, because that would hide data
     // loss.
-    if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
+    if (run->has(ImpactKind::kNotRecovered) && !before.has(ImpactKind::kNotRecovered)) return true;
     if (run->is_unchecked() && !before.is_unchecked()) return true;
     // Also reject the change if this run had the impact before the change, and now has an unknown
     // result.
     const bool is_unknown =
-        !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
-    if (is_unknown && before.has(goal.harm)) return true;
-    return run->has(goal.harm) || (run->has(Harm::kLost) && !goal.has_loss);
+        !run->has_verdict || (run->is_unchecked() && affects_records(goal.impact));
+    if (is_unknown && before.has(goal.impact)) return true;
+    return run->has(goal.impact) || (run->has(ImpactKind::kLost) && !goal.has_loss);
 }
 
 FixSearch::Set FixSearch::all_fixes() const {
@@ -263,12 +266,12 @@ std::optional<std::size_t> FixSearch::cluster_with(const Set& set) {
 }
 
 Fix FixSearch::fix_of(const Set& set, const std::vector<std::size_t>& rows) {
-    std::vector<const RunHarm*> before;
-    std::vector<const RunHarm*> after;
+    std::vector<const ImpactColumns*> before;
+    std::vector<const ImpactColumns*> after;
     for (const std::size_t row : rows) {
-        const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+        const std::vector<const ImpactColumns*> runs = runs_.unchanged(row);
         for (std::size_t run = 0; run < runs.size(); ++run) {
-            const RunHarm* repeated = runs_.find({*cluster_with(set), row, run});
+            const ImpactColumns* repeated = runs_.find({*cluster_with(set), row, run});
             if (!repeated || !repeated->has_verdict || repeated->is_unchecked()) continue;
             before.push_back(runs[run]);
             after.push_back(repeated);
@@ -284,8 +287,8 @@ Fix FixSearch::fix_of(const Set& set, const std::vector<std::size_t>& rows) {
 void FixSearch::fill(AuditResult& result) {
     Indexes rows;
     for (const Goal& goal : goals_) {
-        Cell& cell = result.rows[goal.row].cells[goal.harm];
-        cell.remedy = goal.remedy;
+        Cell& cell = result.rows[goal.row].cells[goal.impact];
+        cell.fix_status = goal.fix_status;
         cell.fix.reset();
         if (goal.fix.empty()) continue;
         cell.fix = fix_of(goal.fix, {goal.row});

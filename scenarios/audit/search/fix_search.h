@@ -34,7 +34,7 @@ public:
     /// Requires: `runs` outlives this object.
     explicit FixSearch(RowRuns& runs) : runs_(runs) {}
 
-    /// Sets `all_fixes`, and sets `remedy` and `fix` in each cell that has an impact. The most
+    /// Sets `all_fixes`, and sets `fix_status` and `fix` in each cell that has an impact. The most
     /// urgent cell is tested first. Returns false if the search was stopped.
     /// Requires: the counts in the cells come from RowRuns::unchanged().
     bool search(AuditResult& result, const RowRuns::Stop& stop);
@@ -46,12 +46,12 @@ private:
     using Runs = std::vector<std::size_t>;  // Values of RowRuns::Job::run.
     struct Goal {
         std::size_t row;
-        Harm harm;
+        ImpactKind impact;
         Set candidates;
         Runs runs = {};  // All runs of the row. The runs that had the impact come first.
         /// True if the row's fault loses records with the user's original settings.
         bool has_loss = false;
-        Cell::Remedy remedy = Cell::Remedy::kOutOfTime;
+        Cell::FixStatus fix_status = Cell::FixStatus::kOutOfTime;
         Set fix = {};  // Empty unless the remedy is kFound.
     };
 
@@ -74,7 +74,7 @@ private:
     std::vector<Goal> goals_;  // In the order of urgency_of().
     /// The fixes that the previous search found, by row and impact. The previous search may have
     /// used fewer runs.
-    std::map<std::pair<std::size_t, Harm>, Set> earlier_fixes_;
+    std::map<std::pair<std::size_t, ImpactKind>, Set> earlier_fixes_;
     /// The last combination of all fixes that reconcile() tested without finding a conflict.
     Set reconciled_;
     std::vector<RowRuns::Job> wanted_;

@@ -40,8 +40,8 @@ bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {
     if (!jobs.empty() && stop()) return false;
     std::size_t ended = 0;
     const auto keep = [&](std::size_t index, const Outcome& outcome) {
-        RunHarm& run = results_[jobs[index]] =
-            harm_of(outcome, clusters_[jobs[index].cluster].release);
+        ImpactColumns& run = results_[jobs[index]] =
+            impact_of(outcome, clusters_[jobs[index].cluster].release);
         if (const auto intended = rows_[jobs[index].row].intended) run.columns[*intended] = {};
         return ++ended < jobs.size() && stop() ? 0 : jobs.size();
     };
@@ -50,7 +50,7 @@ bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {
     return ended == jobs.size();
 }
 
-const RunHarm* RowRuns::find(const Job& job) const {
+const ImpactColumns* RowRuns::find(const Job& job) const {
     return sim::lookup(results_, job);
 }
 
@@ -63,9 +63,9 @@ std::optional<RowRuns::Job> RowRuns::broken() const {
     return std::nullopt;
 }
 
-std::vector<const RunHarm*> RowRuns::unchanged(std::size_t row) const {
-    std::vector<const RunHarm*> runs;
-    while (const RunHarm* next = find({kUnchanged, row, runs.size()})) runs.push_back(next);
+std::vector<const ImpactColumns*> RowRuns::unchanged(std::size_t row) const {
+    std::vector<const ImpactColumns*> runs;
+    while (const ImpactColumns* next = find({kUnchanged, row, runs.size()})) runs.push_back(next);
     return runs;
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "scenarios/audit/cluster/small_cluster.h"
-#include "scenarios/audit/search/run_harm.h"
+#include "scenarios/audit/search/impact_columns.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/search/batch/attempt.h"
 
@@ -53,12 +53,13 @@ public:
     /// Runs the jobs that have no result yet, in the given order. Returns false if it was stopped.
     bool run(std::vector<Job> jobs, const Stop& stop);
     /// Returns the result of a job, or null if the job has not been run.
-    const RunHarm* find(const Job& job) const;
+    const ImpactColumns* find(const Job& job) const;
     /// Returns the results of a row on the user's unchanged cluster, up to the first missing
     /// result.
-    std::vector<const RunHarm*> unchanged(std::size_t row) const;
+    std::vector<const ImpactColumns*> unchanged(std::size_t row) const;
     std::size_t count() const { return results_.size(); }
-    /// Returns the job that has RunHarm::broken with the worst exit code, if there is such a job.
+    /// Returns the job that has ImpactColumns::broken with the worst exit code, if there is such a
+    /// job.
     std::optional<Job> broken() const;
 
 private:
@@ -67,7 +68,7 @@ private:
     const std::uint64_t seed_;
     const int workers_;
     std::vector<SmallCluster> clusters_;
-    std::map<Job, RunHarm> results_;
+    std::map<Job, ImpactColumns> results_;
 };
 
 }  // namespace assize::scenarios::audit

@@ -16,12 +16,12 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-constexpr std::size_t kLeastRunsOfRow = 20;
+constexpr std::size_t kMinRunsOfRow = 20;
 
 // The deadline of each step, in thousandths of the time budget. If a step ends early, the next step
 // gets the remaining time. The rest of the budget is reserved for the caller's reports.
 constexpr std::int64_t kFirstTableUntil = 230;
-constexpr std::int64_t kLeastRunsUntil = 500;
+constexpr std::int64_t kMinRunsUntil = 500;
 /// The deadline for additional runs, which the audit makes if time remains after the minimum number
 /// of runs. The audit adds only as many runs as it expects to finish by this deadline, including
 /// the search for fixes.
@@ -99,30 +99,30 @@ bool Auditor::run_rows(std::size_t runs, std::int64_t end) {
 void Auditor::count_runs() {
     std::size_t most = 1;
     for (std::size_t index = 0; index < result_.rows.size(); ++index) {
-        const std::vector<const RunHarm*> runs = runs_.unchanged(index);
+        const std::vector<const ImpactColumns*> runs = runs_.unchanged(index);
         most = std::max(most, runs.size());
         Row& row = result_.rows[index];
-        row.runs = std::ranges::count_if(runs, &RunHarm::has_verdict);
+        row.runs = std::ranges::count_if(runs, &ImpactColumns::has_verdict);
         row.undecided = std::ssize(runs) - row.runs;
-        row.unchecked = std::ranges::count_if(runs, &RunHarm::is_unchecked);
+        row.unchecked = std::ranges::count_if(runs, &ImpactColumns::is_unchecked);
         if (row.unchecked > 0) {
             row.why_unchecked =
-                (*std::ranges::find_if(runs, &RunHarm::is_unchecked))->why_unchecked;
+                (*std::ranges::find_if(runs, &ImpactColumns::is_unchecked))->why_unchecked;
         }
-        const auto duplicates = std::ranges::any_of(runs, &RunHarm::has_duplicates_in_log)
+        const auto duplicates = std::ranges::any_of(runs, &ImpactColumns::has_duplicates_in_log)
                                     ? Duplicates::kInLog
                                     : Duplicates::kOnlyProcessed;
-        for (const Harm harm : kAllHarms) {
-            Cell& cell = row.cells[harm] = {};
-            cell.concern = concern_of(runs_.cluster(), row.fault, harm, duplicates);
+        for (const ImpactKind impact : kAllImpacts) {
+            Cell& cell = row.cells[impact] = {};
+            cell.concern = concern_of(runs_.cluster(), row.fault, impact, duplicates);
             std::set<std::string> topics;
-            for (const RunHarm* run : runs) {
-                const RunHarm::Column& found = run->columns[harm];
+            for (const ImpactColumns* run : runs) {
+                const ImpactColumns::Column& found = run->columns[impact];
                 cell.longest = std::max(cell.longest, found.longest);
                 if (found.cause.empty()) continue;
                 ++cell.runs;
                 cell.cause = found.cause;
-                cell.remedy = Cell::Remedy::kOutOfTime;
+                cell.fix_status = Cell::FixStatus::kOutOfTime;
                 topics.insert(found.topics.begin(), found.topics.end());
             }
             for (std::size_t group = 0; group < result_.groups.size(); ++group) {
@@ -141,7 +141,7 @@ sim::Result<void, std::string> Auditor::list_bugs() {
     std::vector<KnownBug>& bugs = result_.known_bugs;
     for (std::size_t row = 0; row < result_.rows.size(); ++row) {
         const std::string& fault = result_.rows[row].fault;
-        const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+        const std::vector<const ImpactColumns*> runs = runs_.unchanged(row);
         // The ids of the known causes for which `bugs` already lists this row's fault.
         std::set<std::string> counted;
         for (std::size_t run = 0; run < runs.size(); ++run) {
@@ -168,10 +168,10 @@ sim::Result<void, std::string> Auditor::list_bugs() {
 }
 
 sim::Result<AuditResult, std::string> Auditor::go() {
-    auto runs = options_.runs ? static_cast<std::size_t>(*options_.runs) : kLeastRunsOfRow;
+    auto runs = options_.runs ? static_cast<std::size_t>(*options_.runs) : kMinRunsOfRow;
     run_rows(runs, kFirstTableUntil);
     if (options_.on_first_table) options_.on_first_table(result_);
-    bool has_time = run_rows(runs, kLeastRunsUntil);
+    bool has_time = run_rows(runs, kMinRunsUntil);
     const RowRuns::Stop stop_fixes = until(kFixesUntil, "trying changes of settings");
     // Estimate how many more runs fit into the budget. The time is roughly proportional to the
     // number of runs, and earlier runs are not repeated.

@@ -16,7 +16,7 @@ void add_confirm(Command& command) {
     command
         .option("--runs", "N", options.attempts,
                 "Try at most N seeds, until one shows the anomaly (default: 5)")
-        ->check(CLI::Range(1, confirm::kAttemptsMost));
+        ->check(CLI::Range(1, confirm::kMaxAttempts));
     command
         .option("--on", "kafka:VERSION|kafka:FOLDER", options.on,
                 "The Kafka release, or the folder of a distribution (default: the one that the "

@@ -40,10 +40,10 @@ std::optional<std::vector<Package>> inspect_packages() {
 
     // Discard dpkg's errors about unknown packages. Such packages are recognized by their absence
     // from the output.
-    const auto answer = os::run_and_capture(command, os::StandardError::kDropped);
-    if (!answer) return std::nullopt;
+    const auto response = os::run_and_capture(command, os::StandardError::kDropped);
+    if (!response) return std::nullopt;
 
-    std::istringstream lines(answer->standard_output);
+    std::istringstream lines(response->standard_output);
     for (std::string status, name, version; lines >> status >> name && lines.get() == ' ';) {
         std::getline(lines, version);
         const auto package = std::ranges::find(packages, name, &Package::name);

@@ -54,7 +54,7 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     // which produces different events.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
     TRY(confine_run_folder(saved.folder).map_error(bad_input));
-    if (auto real = refuse_unrepeatable_run(saved.folder)) return sim::Failure(std::move(*real));
+    if (auto real = reject_unrepeatable_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
     const auto text = TRY(read_text(verdict));
     auto summary = reports::read_verdict_json(text, verdict, checkers::list_caveats());

@@ -108,7 +108,7 @@ sim::Result<void, std::string> write_pages(const std::string& path, const SavedR
 using Json = nlohmann::ordered_json;
 using checkers::SubjectRange;
 
-constexpr std::size_t kWidthLeast = 40;
+constexpr std::size_t kMinWidth = 40;
 
 std::optional<std::int64_t> number_in(std::string_view text) {
     const auto number = sim::parse_number<std::int64_t>(text);
@@ -335,9 +335,9 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
     reports::TimelineOptions options{
         .all = request.all,
         // With --all, everything is on one long page unless --rows is given.
-        .rows_most = request.all && request.rows == TimelineRequest().rows
-                         ? std::numeric_limits<std::size_t>::max() / 2
-                         : request.rows,
+        .max_rows = request.all && request.rows == TimelineRequest().rows
+                        ? std::numeric_limits<std::size_t>::max() / 2
+                        : request.rows,
         .command = fmt::format("assize timeline {} --all", reports::for_shell(request.run))};
     for (const auto& failure :
          {check_outputs(request.outputs), take_slices(request.slices, options.subjects),
@@ -351,9 +351,9 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
     if (options.from && options.to && *options.to < *options.from) {
         return print_error(ExitCode::kUsage, "--to is before --from");
     }
-    if (request.text.width < kWidthLeast) {
+    if (request.text.width < kMinWidth) {
         return print_error(ExitCode::kUsage, fmt::format("--width is {}; the minimum is {} columns",
-                                                         request.text.width, kWidthLeast));
+                                                         request.text.width, kMinWidth));
     }
     if (request.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
     auto run = read_saved_run(request.run, interest_of(request, options));

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/consumer/group/group_facts.h"
+#include "model/client/consumer/group/group_events.h"
 #include "model/client/consumer/offset_commits.h"
 #include "model/delay.h"
-#include "model/facts/client.h"
-#include "model/facts/group_client.h"
+#include "model/events/client.h"
+#include "model/events/group_client.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
 #include "model/wire/messages/join_group.h"
 #include "model/wire/messages/offset_commit.h"
@@ -101,9 +101,9 @@ private:
     OnResponse on_request(SeenRequest& seen);
     /// Returns a function that ends the commit with the result for each partition.
     auto begin_commit(const Committed& offsets, std::int32_t generation);
-    void emit(const auto& fact) const {
+    void emit(const auto& event) const {
         const auto group = model::client::group_subject(jvm_->incarnation, group_, generation_);
-        jvm_->incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {group}});
+        jvm_->incarnation.emit(event, {.changed = sim::Changed::kYes, .subjects = {group}});
     }
 
     const std::shared_ptr<ClientJvm> jvm_;
@@ -264,9 +264,10 @@ void JavaConsumer::give_up(const std::vector<Partition>& partitions, bool are_lo
 
 auto JavaConsumer::begin_commit(const Committed& offsets, std::int32_t generation) {
     const std::int64_t number = ++commits_;
-    const auto emit_about = [of = jvm_->incarnation](const auto& fact) {
-        of.emit(fact, {.changed = sim::Changed::kYes,
-                       .subjects = {records_of(of, fact.partition, fact.offset, fact.offset + 1)}});
+    const auto emit_about = [of = jvm_->incarnation](const auto& event) {
+        of.emit(event,
+                {.changed = sim::Changed::kYes,
+                 .subjects = {records_of(of, event.partition, event.offset, event.offset + 1)}});
     };
     for (const auto& [partition, offset] : offsets)
         emit_about(model::OffsetCommitBegan{group_, to_string(partition), offset, number, trigger_,

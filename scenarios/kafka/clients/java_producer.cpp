@@ -3,13 +3,13 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/client.h"
-#include "model/facts/transaction_client.h"
+#include "model/events/client.h"
+#include "model/events/transaction_client.h"
 #include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/produce.h"
 #include "model/wire/record_batch_view.h"
 #include "scenarios/kafka/clients/client_jvm.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 #include "sim/numbers.h"
 #include "sim/simulation.h"
 
@@ -75,8 +75,8 @@ private:
                                         const model::wire::RecordBatchView& view);
     void on_failed_attempt(SeenBatch& batch, ErrorCode error);
     Result transact(sim::Fiber& fiber, const DriverMessage& request);
-    void emit(const auto& fact, const std::vector<sim::Subject>& subjects) const {
-        jvm_->incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
+    void emit(const auto& event, const std::vector<sim::Subject>& subjects) const {
+        jvm_->incarnation.emit(event, {.changed = sim::Changed::kYes, .subjects = subjects});
     }
     sim::Instant now() const { return jvm_->incarnation.process().simulation().now(); }
     sim::NameId intern(std::string_view name) const {
@@ -239,14 +239,14 @@ std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
     }
     for (OpenSend* each : open) each->batch = batch;
     batch->unrefuted += 1;
-    model::ProducerBatchSent fact{partition,  batch->number,     broker, batch->records,
-                                  view.crc(), ++batch->attempts, acks_};
+    model::ProducerBatchSent event{partition,  batch->number,     broker, batch->records,
+                                   view.crc(), ++batch->attempts, acks_};
     if (const auto stamp = view.producer(); stamp && stamp->base_sequence) {
-        fact.producer_id = stamp->id.value();
-        fact.producer_epoch = stamp->epoch.value();
-        fact.base_sequence = stamp->base_sequence->value();
+        event.producer_id = stamp->id.value();
+        event.producer_epoch = stamp->epoch.value();
+        event.base_sequence = stamp->base_sequence->value();
     }
-    emit(fact, sends);
+    emit(event, sends);
     // If a batch expires between its removal from the queue and its sending, the producer reports
     // it as failed, but still sends it (Sender.sendProducerData).
     if (open.empty() && acks_ != 0) {
@@ -263,12 +263,12 @@ std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
 void JavaProducer::on_failed_attempt(SeenBatch& batch, ErrorCode error) {
     if (model::client::write_status_after(error) == Fate::kNotWritten) batch.unrefuted -= 1;
     const bool renumbers = id_.empty() || error == ErrorCode::kOutOfOrderSequenceNumber;
-    const bool is_of_sequence =
+    const bool concerns_sequence =
         error == ErrorCode::kOutOfOrderSequenceNumber || error == ErrorCode::kUnknownProducerId;
     if (error == ErrorCode::kMessageTooLarge && batch.records > 1) {
         batch.has_ended = true;
         emit(model::ProducerBatchSplit{batch.partition, batch.number, batch.records}, batch.sends);
-    } else if ((is_retriable(error) || (is_of_sequence && renumbers)) &&
+    } else if ((is_retriable(error) || (concerns_sequence && renumbers)) &&
                std::cmp_less_equal(batch.attempts, config_.retries)) {
         emit(model::ProducerBatchRetried{batch.partition, batch.number, to_string(error),
                                          batch.attempts},

@@ -8,7 +8,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/core/witness.h"
 #include "scenarios/kafka/clients/client_jvm.h"
-#include "scenarios/plan/real_node_facts.h"
+#include "scenarios/plan/real_node_events.h"
 #include "scenarios/run/target/operator.h"
 
 namespace assize::scenarios::real {
@@ -20,7 +20,7 @@ namespace {
 
 class ShareObserver final : public sim::TraceSubscriber {
 public:
-    ShareObserver(sim::Trace& trace, checkers::share::History& history)
+    ShareObserver(sim::Trace& trace, checkers::share::ShareGroupHistory& history)
         : trace_(trace), history_(history) {
         trace.subscribe(*this);
     }
@@ -43,7 +43,7 @@ public:
 
 private:
     sim::Trace& trace_;
-    checkers::share::History& history_;
+    checkers::share::ShareGroupHistory& history_;
     std::map<std::string, sim::EventId> sends_;
 };
 
@@ -95,7 +95,7 @@ private:
         const sim::About about{.changed = sim::Changed::kYes};
         if (*polled.number() > 0 && !group_.began)
             group_.began = sim::EventId(groups_.world_->simulation().trace().size());
-        std::vector<checkers::share::Delivery*> held;
+        std::vector<checkers::share::ShareDelivery*> held;
         while (!polled.is_empty()) {
             const ShareRecordDelivered got{plan_.group, *polled.text(), *polled.number(),
                                            *polled.number()};
@@ -107,7 +107,7 @@ private:
         // The pause lets a fault occur while the member holds the records.
         fiber.sleep(plan_.processing * std::ssize(held) + 1_us);
         DriverMessage request("acknowledge");
-        for (checkers::share::Delivery* each : held) {
+        for (checkers::share::ShareDelivery* each : held) {
             each->type = random_.happens(plan_.release)  ? Acknowledgement::kRelease
                          : random_.happens(plan_.reject) ? Acknowledgement::kReject
                                                          : Acknowledgement::kAccept;
@@ -118,7 +118,7 @@ private:
             const std::string partition = *results->text();
             errors[partition] = *results->text();
         }
-        for (checkers::share::Delivery* each : held) {
+        for (checkers::share::ShareDelivery* each : held) {
             const auto& [partition, offset] = each->position;
             const ShareRecordAcknowledged result{
                 plan_.group, partition, offset, to_string(*each->type),
@@ -175,7 +175,7 @@ std::unique_ptr<sim::TraceSubscriber> ShareGroups::observe(sim::Trace& trace) {
 void ShareGroups::start(World& world, Operator& by) {
     world_ = &world;
     by.begin([this](sim::Fiber& fiber, model::client::Admin& admin) {
-        constexpr model::client::ConfigResource kGroup{32};
+        constexpr model::client::ConfigTarget kGroup{32};
         std::string error;
         for (const auto& [group, config] : group_configs_) {
             for (const auto& [key, value] : config) {

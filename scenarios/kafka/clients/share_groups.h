@@ -31,7 +31,7 @@ private:
     const Plan& plan_;
     JavaClients& clients_;
     World* world_ = nullptr;
-    checkers::share::History history_;
+    checkers::share::ShareGroupHistory history_;
     std::map<std::string, model::config::Settings> group_configs_;
     /// Empty until the operator has set the keys of the groups. Then it holds the error, if any.
     std::optional<std::string> configured_;

@@ -47,7 +47,7 @@ void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Dis
     }
 }
 
-PartitionFiles facts_of_partition(const std::string& name, const checkers::RunState& run) {
+PartitionFiles events_of_partition(const std::string& name, const checkers::RunState& run) {
     PartitionFiles partition{.name = name,
                              .is_compacted = run.may_compact(name),
                              .had_unclean_election = run.losses().unclean_in_view().contains(name),
@@ -91,7 +91,7 @@ std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnde
     }
     FileFindings findings;
     for (auto& [name, lost] : claims) {
-        PartitionFiles partition = facts_of_partition(name, checked.run_state());
+        PartitionFiles partition = events_of_partition(name, checked.run_state());
         partition.lost = std::move(lost);
         const auto* topic = image.topics.find(checkers::topic_of(name));
         const auto* state =

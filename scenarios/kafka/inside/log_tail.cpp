@@ -28,7 +28,7 @@ constexpr auto kSignsOfJvm = std::to_array<std::string_view>({
 /// The position of the level in "[2026-01-01 00:00:03,120] ERROR message (logger)".
 constexpr std::size_t kLevelInLine = 26;
 
-bool is_of_logger(std::string_view line) {
+bool is_from_logger(std::string_view line) {
     return line.size() > kLevelInLine && line[0] == '[' && line[kLevelInLine - 2] == ']';
 }
 
@@ -37,7 +37,7 @@ std::string_view sign_of_error(std::string_view line) {
     for (const std::string_view sign : kSignsOfJvm) {
         if (line.starts_with(sign)) return sign;
     }
-    if (!is_of_logger(line) || line.substr(kLevelInLine).starts_with("INFO")) return {};
+    if (!is_from_logger(line) || line.substr(kLevelInLine).starts_with("INFO")) return {};
     for (const std::string_view sign : kSignsOfErrors) {
         if (line.find(sign) != line.npos) return sign;
     }
@@ -58,10 +58,10 @@ std::vector<NodeErrorLogged> LogTail::read(const std::function<void(std::string_
         position_ += line.size() + 1;
         if (on_line) on_line(line);
         const std::string_view sign = sign_of_error(line);
-        const bool has_time = is_of_logger(line);
+        const bool has_time = is_from_logger(line);
         if (std::exchange(may_be_exception, false) && !has_time && sign.empty())
             errors.back().exception = shortened(line);
-        if (sign.empty() || ++counts_[sign] > kErrorsOfOneKindMost) continue;
+        if (sign.empty() || ++counts_[sign] > kMaxErrorsOfOneKind) continue;
         if (has_time) line.erase(0, line.find(' ', kLevelInLine) + 1);
         errors.push_back({shortened(line), ""});
         may_be_exception = has_time;
@@ -80,7 +80,7 @@ std::string LogTail::shortened(std::string text) const {
         text.erase(at, folder.size() + 1);
     // Keep only printable ASCII, so that the cut cannot leave half a character.
     std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
-    return text.size() <= kLengthMost ? text : text.substr(0, kLengthMost - 3) + "...";
+    return text.size() <= kMaxLength ? text : text.substr(0, kMaxLength - 3) + "...";
 }
 
 }  // namespace assize::scenarios::real

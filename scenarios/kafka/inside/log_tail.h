@@ -9,15 +9,15 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/plan/real_node_facts.h"
+#include "scenarios/plan/real_node_events.h"
 
 namespace assize::scenarios::real {
 
 /// Follows the log of a real node, and finds the uncaught exceptions and fatal errors in it.
 class LogTail {
 public:
-    static constexpr int kErrorsOfOneKindMost = 3;  // For each JVM.
-    static constexpr std::size_t kLengthMost = 240;
+    static constexpr int kMaxErrorsOfOneKind = 3;  // For each JVM.
+    static constexpr std::size_t kMaxLength = 240;
 
     explicit LogTail(std::filesystem::path file) : file_(std::move(file)) {}
 

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <sstream>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/words/sentences.h"
 
 namespace assize::scenarios::real {

@@ -16,7 +16,7 @@
 #include "checkers/properties/ledger_property.h"
 #include "model/wire/record_batch.h"
 #include "reports/words/sentences.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 
 namespace assize::scenarios::real {
 
@@ -59,12 +59,12 @@ bool read_segment(const std::string& content, StoredLog& log) {
 
 StoredLog read_stored_log(const PartitionFiles& partition, const ReplicaFiles& replica) {
     StoredLog log{&replica, replica.error};
-    const auto is_of_other_topic = [&](const auto& file) {
+    const auto concerns_other_topic = [&](const auto& file) {
         return file.first == "partition.metadata" &&
                file.second.find("topic_id: ") != std::string::npos &&
                file.second.find(partition.topic_id) == std::string::npos;
     };
-    if (!replica.files || std::ranges::any_of(*replica.files, is_of_other_topic)) {
+    if (!replica.files || std::ranges::any_of(*replica.files, concerns_other_topic)) {
         if (log.is_compared() && log.error.empty()) log.error = "it has no folder for this topic";
         return log;
     }
@@ -140,7 +140,7 @@ void compare_replicas(const PartitionFiles& partition, std::vector<const StoredL
                 describe_as(found)};
             if (partition.had_unclean_election)
                 violation.guarantee =
-                    checkers::not_promised(partition.name + " had an unclean election");
+                    checkers::not_guaranteed(partition.name + " had an unclean election");
             const bool is_short = *at >= other->end;
             findings.disagreements[is_short ? Property::kHighWatermark : Property::kLogMatching]
                 .push_back(std::move(violation));
@@ -181,8 +181,8 @@ std::map<std::string, std::vector<LossClaim>> claims_of_loss(const checkers::Run
         if (!send.ok() || send.partition == checkers::state::kNoNumber) return;
         // A record can be missing at its acknowledged offset although a retry has written it
         // elsewhere.
-        const auto told = checkers::location_of(ledger, ref, send.partition, send.offset);
-        const bool is_missing = send.offset >= 0 && !told.survives && !told.deleted &&
+        const auto reported = checkers::location_of(ledger, ref, send.partition, send.offset);
+        const bool is_missing = send.offset >= 0 && !reported.survives && !reported.deleted &&
                                 ledger.record_index().final_read(send.partition);
         if (!is_missing && !ledger.record_index().is_lost(ref)) return;
         if (checkers::may_survive_unread(ref, run)) return;
@@ -230,18 +230,18 @@ std::vector<std::string> report_files(const FileFindings& findings, checkers::Ch
             fmt::format("record {} of {} was acknowledged and not read at the end; it is {}",
                         kept->claim.record, kept->partition, kept->where));
     }
-    std::vector<std::string> facts;
+    std::vector<std::string> events;
     for (const auto& [where, count] : places) {
-        facts.push_back(fmt::format("{} {} {}", reports::count_of(count, "missing record"),
-                                    count == 1 ? "is" : "are", where));
+        events.push_back(fmt::format("{} {} {}", reports::count_of(count, "missing record"),
+                                     count == 1 ? "is" : "are", where));
     }
     if (findings.agreeing > 0)
-        facts.push_back("the in-sync replicas agree in " +
-                        reports::count_of(findings.agreeing, "partition"));
+        events.push_back("the in-sync replicas agree in " +
+                         reports::count_of(findings.agreeing, "partition"));
     std::vector<std::string> notes = findings.unreadable;
-    if (!facts.empty())
+    if (!events.empty())
         notes.insert(notes.begin(),
-                     fmt::format("the segment files show that {}", fmt::join(facts, "; ")));
+                     fmt::format("the segment files show that {}", fmt::join(events, "; ")));
     return notes;
 }
 

@@ -22,7 +22,7 @@ namespace assize::scenarios::real {
 namespace {
 
 constexpr std::size_t kServices = static_cast<std::size_t>(Service::kZooKeeperElection) + 1;
-constexpr std::size_t kMostNodes = 254;  // A node's number must fit into one byte of an IP address.
+constexpr std::size_t kMaxNodes = 254;  // A node's number must fit into one byte of an IP address.
 constexpr std::uint16_t kFirstPortOfNodes = 21'000;
 constexpr std::uint16_t kFirstEphemeralPort = 32'768;
 
@@ -47,8 +47,8 @@ sim::Result<Addresses, std::string> Addresses::without_ports(const model::Cluste
             {model::zookeeper_name(server),
              {Service::kZooKeeperClient, Service::kZooKeeperQuorum, Service::kZooKeeperElection}});
     }
-    if (made.nodes_.size() > kMostNodes) {
-        return sim::Failure(fmt::format("a real cluster can have at most {} nodes", kMostNodes));
+    if (made.nodes_.size() > kMaxNodes) {
+        return sim::Failure(fmt::format("a real cluster can have at most {} nodes", kMaxNodes));
     }
     return made;
 }

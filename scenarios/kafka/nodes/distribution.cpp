@@ -64,14 +64,14 @@ sim::Result<Distribution, std::string> find_java() {
             "Java is missing: there is no java in PATH, and JAVA_HOME is not set. Kafka needs Java "
             "17 or later; in Debian that is the package default-jre-headless"));
     }
-    const auto answer = os::run_and_capture({java->string(), "--version"},
-                                            os::StandardError::kDropped, kJavaOptionVariables);
-    if (!answer) {
+    const auto response = os::run_and_capture({java->string(), "--version"},
+                                              os::StandardError::kDropped, kJavaOptionVariables);
+    if (!response) {
         return sim::Failure(fmt::format(
             "Java is missing: {} cannot be started; correct JAVA_HOME or PATH", java->string()));
     }
     // JVM warnings or the output of a wrapper script can precede the line "openjdk 17.0.15".
-    std::istringstream lines(answer->exit_status == 0 ? answer->standard_output : "");
+    std::istringstream lines(response->exit_status == 0 ? response->standard_output : "");
     for (std::string line; std::getline(lines, line);) {
         std::string product;
         std::string version;
@@ -85,7 +85,7 @@ sim::Result<Distribution, std::string> find_java() {
         "the version of Java is unknown: `{} --version` printed no version (exit code {}). Java 8 "
         "and earlier do not have that option, and are too old for Kafka. JAVA_HOME can name "
         "another Java",
-        java->string(), answer->exit_status));
+        java->string(), response->exit_status));
 }
 
 sim::Result<void, std::string> check_release(const Distribution& found, const KafkaChoice& choice,

@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "scenarios/kafka/nodes/formatted_disk.h"
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/nodes/remote_store.h"
@@ -119,8 +119,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distributi
                                                                 supervisor::Clock clock,
                                                                 const KafkaPlan& kafka) {
     if (const auto error = model::check(cluster)) return sim::Failure(error->message);
-    if (const auto refused = refused_settings(cluster); !refused.empty()) {
-        return sim::Failure(fmt::to_string(fmt::join(refused, "\n")));
+    if (const auto rejected = rejected_settings(cluster); !rejected.empty()) {
+        return sim::Failure(fmt::to_string(fmt::join(rejected, "\n")));
     }
     model::ClusterConfig whole = cluster;
     add_migration_controllers(kafka, whole);

@@ -94,7 +94,7 @@ public:
     /// Reserves addresses and writes the settings, but does not start any node. Replaces the files
     /// of an earlier run in `folder`. The first call for a release or a set of features runs Java
     /// for a few seconds. Later calls use the cache.
-    /// Fails: refused_settings() is not empty, Kafka rejects the features, or a write fails.
+    /// Fails: rejected_settings() is not empty, Kafka rejects the features, or a write fails.
     /// Requires: With virtual time, no simulation exists in this thread.
     static sim::Result<std::unique_ptr<Nodes>, std::string> prepare(
         const Distribution& distribution, const model::ClusterConfig& cluster,

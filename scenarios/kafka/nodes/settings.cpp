@@ -65,18 +65,18 @@ std::string escaped_for_properties(std::string_view text, std::string_view speci
 
 }  // namespace
 
-std::vector<std::string> refused_settings(const model::ClusterConfig& cluster) {
-    std::vector<std::string> refused;
+std::vector<std::string> rejected_settings(const model::ClusterConfig& cluster) {
+    std::vector<std::string> rejected;
     for (const model::NodeConfig& node : cluster.nodes) {
         for (const char* key : model::broker::kListenerKeys) {
             if (!node.is_broker() || !node.settings.contains(key) || served_listener_of(node))
                 continue;
-            refused.push_back(fmt::format(
+            rejected.push_back(fmt::format(
                 "`{}` of {} cannot be set: a real broker has one listener, behind the proxy", key,
                 node.name()));
         }
     }
-    return refused;
+    return rejected;
 }
 
 std::string data_folder_of(std::string_view node) {

@@ -13,7 +13,7 @@ namespace assize::scenarios::real {
 /// Returns a sentence for each listener setting that the plan sets on an individual broker. The
 /// model supports such settings, but a real broker has only one listener, which is behind the
 /// proxy.
-std::vector<std::string> refused_settings(const model::ClusterConfig& cluster);
+std::vector<std::string> rejected_settings(const model::ClusterConfig& cluster);
 
 inline constexpr const char* kFolderOfZooKeeper = "/zookeeper";  // In its data folder.
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts/rpc.h"
+#include "model/events/rpc.h"
 #include "model/zookeeper/jute.h"
 #include "scenarios/kafka/nodes/addresses.h"
 #include "scenarios/kafka/proxy/exit.h"
@@ -18,8 +18,8 @@ namespace assize::scenarios::real {
 
 /// The kinds of events that the proxy emits for a real node. It emits them only for Kafka's
 /// protocol. The simulation adds the events about processes and connections.
-inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::MessageSent::kName,
-                                                                  model::MessageReceived::kName};
+inline constexpr std::array<std::string_view, 2> kProxyEvents = {model::MessageSent::kName,
+                                                                 model::MessageReceived::kName};
 
 /// Puts each real node behind a simulated process, so that all traffic of the nodes passes through
 /// the simulated network. relay.h describes how one connection is handled.

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "model/rpc/message_facts.h"
+#include "model/rpc/message_events.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/add_offsets_to_txn.h"
@@ -62,7 +62,7 @@ namespace wire = model::wire;
 
 /// The maximum number of unanswered requests to remember. A Produce request with acks=0 gets no
 /// response, so it stays in the list until a later request gets a response.
-constexpr std::size_t kUnansweredMax = 4096;
+constexpr std::size_t kMaxInFlight = 4096;
 
 /// Returns true if the frame has the length that its prefix states. A fault can truncate a frame.
 bool is_whole_frame(std::span<const std::byte> frame) {
@@ -139,7 +139,7 @@ std::optional<model::rpc::Message> RelayedMessages::on_request(std::span<const s
                                                                const RelayTaps& taps) {
     const auto asked = wire::peek_request(frame);
     if (!asked || !is_whole_frame(frame)) return std::nullopt;
-    if (unanswered_.size() == kUnansweredMax) unanswered_.pop_front();
+    if (unanswered_.size() == kMaxInFlight) unanswered_.pop_front();
     unanswered_.push_back(*asked);
     if (OnResponse then = taps.on_request ? taps.on_request(frame) : nullptr)
         watched_[asked->correlation_id] = std::move(then);

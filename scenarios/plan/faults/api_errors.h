@@ -15,7 +15,7 @@ struct ApiError {
     model::wire::ErrorCode code;
     /// True if the error is reported for individual topics or partitions. Otherwise the error
     /// applies to a whole group, a whole transactional id or the whole request.
-    bool is_of_topic;
+    bool concerns_topic;
 };
 
 /// The errors that a broker can return for one API. Each list is a string of names separated by

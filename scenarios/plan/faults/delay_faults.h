@@ -9,7 +9,7 @@
 #include <string_view>
 #include <variant>
 
-#include "model/facts/delay.h"
+#include "model/events/delay.h"
 #include "scenarios/plan/faults/keys.h"
 #include "sim/random.h"
 #include "sim/time.h"

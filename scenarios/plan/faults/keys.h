@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 
 namespace assize::scenarios {
 

@@ -86,8 +86,8 @@ KeyErrors Message::errors() const {
     // Skip the remaining checks if the API is unknown. That error is reported by the code that
     // reads the key 'api' from the TOML file.
     if (std::ranges::count(api_names(), api) == 0) return found;
-    const bool is_of_kafka = !api.starts_with(kZooKeeperApi) && !api.starts_with(kZabApi);
-    if (client_id && !is_of_kafka) found.push_back({"client_id", api + " has no client.id"});
+    const bool concerns_kafka = !api.starts_with(kZooKeeperApi) && !api.starts_with(kZabApi);
+    if (client_id && !concerns_kafka) found.push_back({"client_id", api + " has no client.id"});
     const ApiErrors* own = find_api_errors(api);
     for (const auto& [key, value] :
          {std::pair("topic", &topic), std::pair("partition", &partition),

@@ -47,7 +47,7 @@ struct KeyCodecs {
     static ChanceCodec of(fault::as::Chance) { return {}; }
     static UserCodec of(fault::as::User) { return {}; }
     static ScramUserCodec of(fault::as::ScramUser) { return {}; }
-    static PartitionCount of(fault::as::PartitionCount) { return {}; }
+    static PartitionCountCodec of(fault::as::PartitionCount) { return {}; }
     template <class Integer, std::int64_t... limits>
     static NumberCodec<Integer, limits...> of(fault::as::Number<Integer, limits...>) {
         return {};
@@ -84,7 +84,7 @@ template <class A>
     requires std::is_same_v<decltype(std::declval<A>().errors()), fault::KeyErrors>
 void validate_table(ParseContext& context, const Value& value, A& action) {
     for (const fault::KeyError& error : action.errors()) {
-        context.refuse(location_of(value, error.key), error.message);
+        context.reject(location_of(value, error.key), error.message);
     }
 }
 
@@ -157,20 +157,20 @@ Fields<DiskTable> fields_of(TableOf<DiskTable>) {
 void validate_table(ParseContext& context, const Value& value, DiskTable& disk) {
     const auto only_for = [&](bool given, std::string_view key, std::string_view effect) {
         if (!given || disk.effect == effect) return;
-        context.refuse(location_of(value, key),
+        context.reject(location_of(value, key),
                        fmt::format("'{}' is only allowed with effect = \"{}\"", key, effect));
     };
     only_for(disk.error.has_value(), "error", "fails");
     only_for(disk.by.has_value(), "by", "slow");
     only_for(disk.onto.has_value(), "onto", "misdirects");
     if (disk.effect == "slow" && !disk.by) {
-        context.refuse(value.location, "the key 'by' is missing: the additional time");
+        context.reject(value.location, "the key 'by' is missing: the additional time");
     }
     if (disk.nth && disk.chance) {
-        context.refuse(location_of(value, "chance"), "'nth' and 'chance' contradict each other");
+        context.reject(location_of(value, "chance"), "'nth' and 'chance' contradict each other");
     }
     if (!suits(effect_of(disk), disk.operation)) {
-        context.refuse(location_of(value, "effect"),
+        context.reject(location_of(value, "effect"),
                        fmt::format("the effect '{}' is not possible for the operation '{}'",
                                    disk.effect, to_string(disk.operation)));
     }
@@ -249,7 +249,7 @@ Field<FaultTable> action() {
                 // second error, which says that the fault has no action.
                 if (!read) read.emplace();
                 if (fault.action) {
-                    context.refuse(
+                    context.reject(
                         value.location,
                         fmt::format("a fault has one action, and this one already has '{}'",
                                     name_of(*fault.action)));

@@ -48,7 +48,7 @@ struct IdentityCodec : TextCodec {
 /// because the application may create the topic itself.
 void validate_app_topic(ParseContext& context, const Entry& entry) {
     if (model::metadata::is_valid_topic_name(entry.key) && !entry.key.starts_with("__")) return;
-    context.refuse(
+    context.reject(
         entry.location,
         fmt::format("expected the name of a topic that is not internal, found '{}'", entry.key));
 }
@@ -79,16 +79,16 @@ bool is_app_target(const Target& target) {
 
 bool names_app(FaultPlan fault) {
     const auto* event = std::get_if<AtEvent>(&fault.begins);
-    const auto is_of_app = [](const EventPattern& each) {
-        return each.is_of_app() || (each.by && is_app_target(*each.by));
+    const auto concerns_app = [](const EventPattern& each) {
+        return each.concerns_app() || (each.by && is_app_target(*each.by));
     };
-    if (event && (is_of_app(event->when) || (event->before && is_of_app(*event->before))))
+    if (event && (concerns_app(event->when) || (event->before && concerns_app(*event->before))))
         return true;
     return std::ranges::any_of(references_of(fault.action).all_targets(),
                                [](const Target* each) { return is_app_target(*each); });
 }
 
-void refuse_with_app(ParseContext& context, SourceLocation location, std::string message) {
+void reject_with_app(ParseContext& context, SourceLocation location, std::string message) {
     // Report the error only if the scenario tests a user's application. Otherwise a name such as
     // "app-1" is not an application, but a worker of a [[pipeline]].
     context.validate_later(location, [message = std::move(message)](const Scenario& scenario) {
@@ -118,19 +118,19 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
 
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery) {
     if (!delivery.to.empty() && delivery.group) {
-        context.refuse(location_of(value, "group"),
+        context.reject(location_of(value, "group"),
                        "'to' and 'group' contradict each other: a delivery has one output");
     } else if (delivery.to.empty() && !delivery.group) {
-        context.refuse(value.location, "a delivery needs 'to' (a topic) or 'group'");
+        context.reject(value.location, "a delivery needs 'to' (a topic) or 'group'");
     } else if (delivery.group && !delivery.from) {
-        context.refuse(value.location, "the key 'from' is missing: the topic that the group reads");
+        context.reject(value.location, "the key 'from' is missing: the topic that the group reads");
     } else if (delivery.from && std::ranges::count(delivery.to, *delivery.from) > 0) {
-        context.refuse(location_of(value, "to"), "expected another topic than 'from'");
+        context.reject(location_of(value, "to"), "expected another topic than 'from'");
     } else if (!delivery.group) {
         for (const std::string& topic : delivery.to) {
             validate_identity(context, location_of(value, "to"), topic);
             if (std::ranges::count(delivery.to, topic) > 1)
-                return context.refuse(location_of(value, "to"), "a topic is listed twice");
+                return context.reject(location_of(value, "to"), "a topic is listed twice");
         }
         if (delivery.from) validate_identity(context, location_of(value, "from"), *delivery.from);
     }
@@ -149,7 +149,7 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
     using A = AppPlan;
     using Offsets = MapCodec<NumberCodec<std::int64_t, 0, 1'000'000'000>, validate_start_offset>;
     return {
-        field<&A::copies, NumberCodec<std::int32_t, 1, kAppCopiesMost>>(
+        field<&A::copies, NumberCodec<std::int32_t, 1, kMaxAppCopies>>(
             "copies", "the number of its processes: app-1, app-2 ...; default: 1"),
         field<&A::until, WordCodec<AppUntil, kUntilWords>>(
             "until",
@@ -200,7 +200,7 @@ void validate_for_app(ParseContext& context, SourceLocation location, FaultActio
     if (name == "crash" || name == "pause" || name == "shut_down") return;
     for (const Target* target : references_of(action).all_targets()) {
         if (!is_app_target(*target)) continue;
-        refuse_with_app(context, location,
+        reject_with_app(context, location,
                         fmt::format("'{}' cannot affect the application; crash, pause, shut_down "
                                     "and the faults of the network can",
                                     name));
@@ -213,7 +213,7 @@ void validate_for_app(ParseContext& context, SourceLocation location, const Rand
     if (std::ranges::none_of(faults.targets, is_app_target)) return;
     for (const std::string& kind : faults.kinds) {
         if (std::ranges::count(kKinds, kind) > 0) continue;
-        refuse_with_app(context, location,
+        reject_with_app(context, location,
                         fmt::format("'{}' cannot be drawn for the application; these can: {}", kind,
                                     fmt::join(kKinds, ", ")));
     }

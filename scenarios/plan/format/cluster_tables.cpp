@@ -22,8 +22,8 @@ using sim::ClockOptions;
 using sim::DiskProfile;
 using sim::LinkProfile;
 
-constexpr std::int32_t kBrokersMost = 100;
-constexpr std::int32_t kControllersMost = 25;
+constexpr std::int32_t kMaxBrokers = 100;
+constexpr std::int32_t kMaxControllers = 25;
 constexpr std::int64_t kPebibyte = 1ll << 50;
 
 // The offset of a host's wall clock at the start of the simulation.
@@ -145,13 +145,13 @@ void validate_name(ParseContext& context, const Entry& entry, const NodeScenario
                    const ClusterScenario& cluster) {
     const std::string what = fmt::format("the node '{}'", entry.key);
     if (auto wrong = validate_mode(what, need_of_node(entry.key), cluster); !wrong.empty()) {
-        return context.refuse(entry.location, std::move(wrong));
+        return context.reject(entry.location, std::move(wrong));
     }
     const auto name = parse_node_name(entry.key);
     if (context.is_plan() && !parse_zookeeper_name(entry.key)) {
         const bool is_broker = node.roles != ProcessRoles::kController;
         if (name && name->is_broker == is_broker) return;
-        context.refuse(
+        context.reject(
             entry.location,
             fmt::format("expected {}, found '{}'",
                         is_broker ? "broker-N for a broker" : "controller-N", entry.key));
@@ -163,7 +163,7 @@ void validate_name(ParseContext& context, const Entry& entry, const NodeScenario
                                                ? names_of_zookeepers(cluster.zookeepers)
                                                : names_of_nodes(cluster_of(counted));
     if (sim::contains(names, entry.key)) return;
-    context.refuse(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
+    context.reject(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
                                                fmt::join(names, ", ")));
 }
 
@@ -172,12 +172,12 @@ void validate_keys_of_node(ParseContext& context, const Entry& entry) {
     if (!table) return;
     if (!parse_zookeeper_name(entry.key)) {
         if (!context.is_plan() || table->find("roles")) return;
-        return context.refuse(entry.value.location,
+        return context.reject(entry.value.location,
                               "the key 'roles' is missing: the roles of the node");
     }
     for (const std::string_view key : {"roles", "config", "cpu"}) {
         if (!table->find(key)) continue;
-        context.refuse(location_of(entry.value, key),
+        context.reject(location_of(entry.value, key),
                        fmt::format("a ZooKeeper server has no '{}'", key));
     }
 }
@@ -222,7 +222,7 @@ Fields<LinkProfile> fields_of(TableOf<LinkProfile>) {
             "buffer", "the maximum number of sent and unread bytes; the sender waits above it"),
         field<&L::retransmit_first, DurationCodec<1'000, kHour>>(
             "retransmit_first", "the time until a lost packet is first retransmitted"),
-        field<&L::retransmit_most, DurationCodec<1'000, kHour>>(
+        field<&L::max_retransmit, DurationCodec<1'000, kHour>>(
             "retransmit_most", "the maximum retransmission interval; it doubles up to that"),
         field<&L::give_up_after, DurationCodec<1'000>>(
             "give_up_after", "the time until a connection without acknowledgements is aborted"),
@@ -242,7 +242,7 @@ Fields<RackLink> fields_of(TableOf<RackLink>) {
 
 void validate_table(ParseContext& context, const Value& value, RackLink& link) {
     if (!value.has("latency") && !value.has("bandwidth")) {
-        context.refuse(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
+        context.reject(value.location, "a rack_link needs 'latency' or 'bandwidth', or both");
     }
     // A plan may name an empty rack, because the shrinker may have removed all hosts of the rack.
     if (context.is_plan()) return;
@@ -276,8 +276,8 @@ Fields<DiskProfile> fields_of(TableOf<DiskProfile>) {
 }
 
 void validate_table(ParseContext& context, const Value& value, LinkProfile& link) {
-    if (link.retransmit_first <= link.retransmit_most) return;
-    context.refuse(location_of(value, "retransmit_first"),
+    if (link.retransmit_first <= link.max_retransmit) return;
+    context.reject(location_of(value, "retransmit_first"),
                    "'retransmit_first' is longer than 'retransmit_most'");
 }
 
@@ -291,12 +291,12 @@ void validate_table(ParseContext& context, const Value& value, DiskProfile& disk
         } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
             disk.nothing_unsynced_survives = sim::Chance::never();
         } else {
-            context.refuse(location_of(value, "nothing_survives"),
+            context.reject(location_of(value, "nothing_survives"),
                            "'nothing_survives' and 'everything_survives' are more than 100%");
         }
     }
     if (sum(disk.unsynced_page_survives, disk.unsynced_page_is_torn) > 1'000'000) {
-        context.refuse(location_of(value, "page_survives"),
+        context.reject(location_of(value, "page_survives"),
                        "'page_survives' and 'page_torn' are more than 100%");
     }
 }
@@ -412,12 +412,12 @@ Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
         field<&C::defaults, WordCodec<Release, kReleaseWords>>(
             "defaults", "the release whose default values apply, for nodes and clients",
             In::kScenarios),
-        field<&C::brokers, NumberCodec<std::int32_t, 1, kBrokersMost>>(
+        field<&C::brokers, NumberCodec<std::int32_t, 1, kMaxBrokers>>(
             "brokers", "the number of brokers: broker-1, broker-2 ...; default: 3", In::kScenarios),
         field<&C::first_broker_id, NumberCodec<std::int32_t, 0, 1>>(
             "first_broker_id", "0: the brokers are broker-0, broker-1 ...; default: 1",
             In::kScenarios),
-        field<&C::controllers, NumberCodec<std::int32_t, 1, kControllersMost>>(
+        field<&C::controllers, NumberCodec<std::int32_t, 1, kMaxControllers>>(
             "controllers",
             "the number of controllers: controller-101, controller-102 ...; default: 3",
             In::kScenarios),
@@ -488,7 +488,7 @@ void validate_keys_of_mode(ParseContext& context, const Value& value,
         const SourceLocation location = location_of(value, key);
         if (!value.has(key) || (option_of_mode > 0 && location.option == 0)) continue;
         std::string wrong = validate_mode(fmt::format("the key '{}'", key), need, cluster);
-        if (!wrong.empty()) context.refuse(location, std::move(wrong));
+        if (!wrong.empty()) context.reject(location, std::move(wrong));
     }
 }
 
@@ -496,12 +496,12 @@ void validate_keys_of_mode(ParseContext& context, const Value& value,
 
 void validate_table(ParseContext& context, const Value& value, ClusterScenario& cluster) {
     if (context.is_plan() && cluster.nodes.empty()) {
-        context.refuse(value.location, "the key 'nodes' is missing: a plan lists all nodes");
+        context.reject(value.location, "the key 'nodes' is missing: a plan lists all nodes");
     }
     if (!context.is_plan()) context.cluster_config = cluster.config;
     validate_keys_of_mode(context, value, cluster);
     if (cluster.roles == Layout::kCombined && cluster.controllers) {
-        context.refuse(location_of(value, "controllers"),
+        context.reject(location_of(value, "controllers"),
                        "'controllers' and roles = \"combined\" contradict each other: there each "
                        "broker is a controller");
     }
@@ -533,7 +533,7 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     };
     if (std::string wrong = scenario.bug ? validate_bug(*scenario.bug, cluster.zookeepers) : "";
         !wrong.empty()) {
-        context.refuse(location_of(file, "variant"), std::move(wrong));
+        context.reject(location_of(file, "variant"), std::move(wrong));
     }
     if (context.has_failed() && !scenario.security.empty()) return;
     // If errors in Kafka's settings have already been reported, stop to avoid repeating them.
@@ -542,16 +542,16 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         const auto* own = sim::lookup(node.settings, "listeners");
         if (own && scenario.security.protocol != SecurityProtocol::kPlaintext &&
             own->find("CLIENTS://") == std::string::npos) {
-            context.refuse(location_of_key(node.name(), "listeners"),
+            context.reject(location_of_key(node.name(), "listeners"),
                            "with security.protocol, expected the listeners BROKERS and CLIENTS");
         } else if (const auto config = model::config_of(cluster, node); !config) {
-            context.refuse(location_of_key(node.name(), config.error().key),
+            context.reject(location_of_key(node.name(), config.error().key),
                            config.error().message);
         }
     }
     if (context.has_failed()) return;
     if (const auto error = model::check(cluster)) {
-        context.refuse(location_of(file, "cluster"), error->message);
+        context.reject(location_of(file, "cluster"), error->message);
     }
 }
 

@@ -219,7 +219,7 @@ struct ListCodec {
                 value, value.table() ? "an array of tables: [[...]], not [...]" : "an array");
         }
         if (array->size() < least) {
-            context.refuse(value.location, fmt::format("expected an array of at least {}, found {}",
+            context.reject(value.location, fmt::format("expected an array of at least {}, found {}",
                                                        least, array->size()));
             return std::nullopt;
         }

@@ -28,7 +28,7 @@ Fields<ConsumerScenario> fields_of(TableOf<ConsumerScenario>) {
     return {
         field<&C::name, TextCodec>("name", "the name: consumer-1, consumer-2 ...",
                                    Presence::kRequired, In::kPlans),
-        field<&C::count, NumberCodec<std::int32_t, 1, kClientsMost>>(
+        field<&C::count, NumberCodec<std::int32_t, 1, kMaxClients>>(
             "count", "the number of clients; default: 1", In::kScenarios),
         field<&C::group, GroupNameCodec>(
             "group", "Kafka's group.id; default: none, and each reads all partitions"),
@@ -72,12 +72,12 @@ void validate_subscription(ParseContext& context, const Value& value) {
     const bool has_topics = value.has("topics");
     const bool has_pattern = value.has("pattern");
     if (has_topics && has_pattern) {
-        context.refuse(location_of(value, "pattern"),
+        context.reject(location_of(value, "pattern"),
                        "'topics' and 'pattern' contradict each other: a member subscribes to "
                        "names, or to all topics that match");
     }
     if (has_topics || has_pattern) return;
-    context.refuse(value.location,
+    context.reject(value.location,
                    value.has("group") ? "a member of a group needs 'topics' (an array of names) or "
                                         "'pattern' (a regular expression)"
                                       : "the key 'topics' is missing: each reads all partitions of "
@@ -89,7 +89,7 @@ void validate_keys_of_members(ParseContext& context, const Value& value) {
     for (const std::string_view key : {"pattern", "commit", "commit_leader_epoch", "processing",
                                        "concurrent", "joins", "leaves"}) {
         if (!value.has(key)) continue;
-        context.refuse(
+        context.reject(
             location_of(value, key),
             fmt::format("'{}' is only allowed for members of a group: the key 'group' is missing",
                         key));
@@ -102,7 +102,7 @@ void validate_table(ParseContext& context, const Value& value, ConsumerScenario&
     validate_client_name(context, value, consumer.name, "consumer");
     const std::set<std::string> distinct(consumer.topics.begin(), consumer.topics.end());
     if (distinct.size() != consumer.topics.size()) {
-        context.refuse(location_of(value, "topics"), "a topic is listed twice");
+        context.reject(location_of(value, "topics"), "a topic is listed twice");
     }
     validate_subscription(context, value);
     validate_keys_of_members(context, value);

@@ -42,16 +42,16 @@ public:
 private:
     format::Value value_of(const nlohmann::ordered_json& json, const std::string& field,
                            int depth) {
-        constexpr int kDepthMost = 8;
+        constexpr int kMaxDepth = 8;
         const std::string prefix = field.empty() ? "" : field + ".";
         format::Value made = format::Value::of(json.is_boolean() && json.get<bool>());
-        if (json.is_object() && depth < kDepthMost) {
+        if (json.is_object() && depth < kMaxDepth) {
             format::Table& table = made.is.emplace<format::Table>();
             for (auto each = json.begin(); each != json.end(); ++each) {
                 format::Value inner = value_of(each.value(), prefix + each.key(), depth + 1);
                 table.entries.push_back({each.key(), inner.location, std::move(inner)});
             }
-        } else if (json.is_array() && depth < kDepthMost) {
+        } else if (json.is_array() && depth < kMaxDepth) {
             format::Array& array = made.is.emplace<format::Array>();
             for (const auto& each : json) {
                 array.push_back(value_of(each, prefix + std::to_string(array.size()), depth + 1));
@@ -66,9 +66,9 @@ private:
         }
         fields_.push_back(field);
         made.location.line = static_cast<int>(fields_.size());
-        if (json.is_null()) context_.refuse(made.location, "expected a value, found null");
-        if (json.is_structured() && depth == kDepthMost) {
-            context_.refuse(made.location, "expected a text, a number, true or false");
+        if (json.is_null()) context_.reject(made.location, "expected a value, found null");
+        if (json.is_structured() && depth == kMaxDepth) {
+            context_.reject(made.location, "expected a text, a number, true or false");
         }
         return made;
     }

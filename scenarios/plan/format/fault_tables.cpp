@@ -50,7 +50,7 @@ struct EventNameCodec : NameCodec<names_of_event_kinds> {
             return name;
         }
         const std::string meant = did_you_mean(*name, names_of_event_kinds());
-        context.refuse(value.location,
+        context.reject(value.location,
                        fmt::format("there is no event '{}'{}", *name,
                                    meant.empty() ? "; assize list events names all" : meant));
         return std::nullopt;
@@ -73,7 +73,7 @@ struct KafkaApiCodec : NameCodec<kafka_api_names> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
         if (text && sim::contains(kafka_api_names(), *text)) return *text;
-        context.refuse(
+        context.reject(
             value.location,
             fmt::format("unknown request {}{}; expected one of Kafka's, such as Produce, "
                         "Fetch, OffsetCommit or EndTxn",
@@ -97,14 +97,14 @@ struct AfterCodec : KafkaApiCodec {
 void validate_message_of_app(ParseContext& context, const Value& value) {
     const int subjects = value.has("event") + value.has("request") + value.has("response");
     if (subjects != 1) {
-        return context.refuse(value.location,
+        return context.reject(value.location,
                               subjects == 0
                                   ? "the key 'event' is missing, or 'request' or 'response'"
                                   : "'event', 'request' and 'response' contradict each other");
     }
     for (const std::string_view key : {"after", "partition", "offset", "fields"}) {
         if (!value.has(key) || value.has("event") == (key != "after")) continue;
-        context.refuse(location_of(value, key),
+        context.reject(location_of(value, key),
                        fmt::format("'{}' is only allowed with {}", key,
                                    value.has("event") ? "'request' or 'response'" : "'event'"));
     }
@@ -145,7 +145,7 @@ void validate_table(ParseContext& context, const Value& value, EventPattern& pat
         const Entry* fields = value.table()->find("fields");
         for (const auto& [name, text] : pattern.fields) {
             if (sim::contains(known, name)) continue;
-            context.refuse(
+            context.reject(
                 fields->value.table()->find(name)->location,
                 fmt::format("the event {} has no field '{}'{}; its fields are {}", pattern.event,
                             name, did_you_mean(name, known), fmt::join(known, ", ")));
@@ -189,23 +189,23 @@ Fields<FaultTable> fields_of(TableOf<FaultTable>) {
 void validate_table(ParseContext& context, const Value& value, FaultTable& fault) {
     const auto is_misspelt = [](const Entry& entry) { return !find_field<FaultTable>(entry.key); };
     if (!fault.action && std::ranges::none_of(value.table()->entries, is_misspelt)) {
-        context.refuse(value.location, fmt::format("the fault has no action; expected one of {}",
+        context.reject(value.location, fmt::format("the fault has no action; expected one of {}",
                                                    fmt::join(action_names(), ", ")));
     }
     const bool has_at = value.has("at");
     const bool has_when = value.has("when");
     if (has_at == has_when) {
-        context.refuse(value.location,
+        context.reject(value.location,
                        has_at ? "'at' and 'when' contradict each other: a fault begins once"
                               : "a fault needs 'at' (a time) or 'when' (an event)");
     }
     for (const std::string_view key : {"before", "then", "since"}) {
         if (has_when || !value.has(key)) continue;
-        context.refuse(location_of(value, key),
+        context.reject(location_of(value, key),
                        fmt::format("'{}' is only allowed with 'when'", key));
     }
     if (fault.action && fault.lasts && kind_of(*fault.action).lasting == model::Lasting::kAtOnce) {
-        context.refuse(
+        context.reject(
             location_of(value, "for"),
             fmt::format("'{}' ends at once: 'for' is not allowed", name_of(*fault.action)));
     }

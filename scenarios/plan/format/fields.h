@@ -158,10 +158,10 @@ void read_onto(ParseContext& context, const Value& value, S& into) {
     for (const Entry& each : table->entries) {
         const Field<S>* known = find_field<S>(each.key);
         if (!known) {
-            context.refuse(each.location, field_detail::unknown_key(
+            context.reject(each.location, field_detail::unknown_key(
                                               each.key, names_of_fields<S>(context.language())));
         } else if (!field_detail::is_allowed_in(known->in, context.language())) {
-            context.refuse(each.location, field_detail::wrong_language(each.key, known->in));
+            context.reject(each.location, field_detail::wrong_language(each.key, known->in));
         }
     }
     for (const Field<S>& each : fields<S>()) {
@@ -169,7 +169,7 @@ void read_onto(ParseContext& context, const Value& value, S& into) {
         if (const Entry* entry = table->find(each.name)) {
             each.read(context, entry->value, into);
         } else if (each.presence == Presence::kRequired) {
-            context.refuse(value.location, fmt::format("the key '{}' is missing: {}", each.name,
+            context.reject(value.location, fmt::format("the key '{}' is missing: {}", each.name,
                                                        each.documentation));
         }
     }
@@ -265,7 +265,7 @@ struct ShortCodec {
         for (std::size_t i = 1; i < fields<S>().size(); ++i) {
             const Field<S>& each = fields<S>()[i];
             if (each.presence != Presence::kRequired) continue;
-            context.refuse(value.location,
+            context.reject(value.location,
                            fmt::format("expected a table with '{}' and '{}', found {}",
                                        fields<S>().front().name, each.name, describe(value)));
             return std::nullopt;

@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/unsupported.h"
 #include "sim/numbers.h"
 #include "sim/unicode.h"
@@ -205,7 +205,7 @@ bool may_be_secret(std::string_view key, std::string_view value) {
 sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
                                                           std::string_view path) {
     using model::config::Scope;
-    const auto refuse = [&](int line, std::string_view found) {
+    const auto reject = [&](int line, std::string_view found) {
         return sim::Failure(FileError{
             .path = fmt::format("{}:{}", path, line),
             .message = fmt::format("expected the key=value lines of a server.properties, found {}; "
@@ -215,7 +215,7 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
     };
     auto file = read_properties(text, path);
     if (!file || file->properties.empty()) return file;
-    if (const auto line = line_of_other_format(text)) return refuse(*line, "another format");
+    if (const auto line = line_of_other_format(text)) return reject(*line, "another format");
     int of_brokers = 0;
     int of_clients = 0;
     for (const auto& [key, value, line] : file->properties) {
@@ -227,7 +227,7 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
         }
     }
     if (of_brokers > 0 && of_brokers >= of_clients) return file;
-    return refuse(file->properties.front().line,
+    return reject(file->properties.front().line,
                   of_clients > 0 ? "the keys of a client" : "no key of a broker");
 }
 

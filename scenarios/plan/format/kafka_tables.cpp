@@ -26,7 +26,7 @@ void validate_node_of_release(ParseContext& context, const Entry& entry) {
 
 void validate_key_of_group(ParseContext& context, const Entry& entry) {
     if (model::config::find_key(model::config::Scope::kGroup, entry.key)) return;
-    context.refuse(
+    context.reject(
         entry.location,
         fmt::format(
             R"(expected a key of groups in quotes, such as "share.auto.offset.reset", found '{}')",

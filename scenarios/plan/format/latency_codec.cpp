@@ -65,7 +65,7 @@ bool rise(const std::vector<LatencyDistribution::Quantile>& points) {
 std::optional<LatencyDistribution> read_uniform(ParseContext& context, const Value& value,
                                                 const Array& array) {
     if (array.size() != 2) {
-        context.refuse(
+        context.reject(
             value.location,
             fmt::format("expected [minimum, maximum], found an array of {}", array.size()));
         return std::nullopt;
@@ -74,7 +74,7 @@ std::optional<LatencyDistribution> read_uniform(ParseContext& context, const Val
     const auto most = Latency::read(context, array[1]);
     if (!least || !most) return std::nullopt;
     if (*least > *most) {
-        context.refuse(value.location,
+        context.reject(value.location,
                        fmt::format("expected [minimum, maximum], found {} before {}",
                                    to_text(*least), to_text(*most)));
         return std::nullopt;
@@ -91,11 +91,11 @@ std::optional<LatencyDistribution> read_table(ParseContext& context, const Value
     }
     if (!table->least && !table->mean_excess) {
         if (rise(table->quantiles)) return LatencyDistribution::quantiles(table->quantiles);
-        context.refuse(value.location,
+        context.reject(value.location,
                        "expected quantiles whose per mille and latencies rise, the last at 1000");
         return std::nullopt;
     }
-    context.refuse(value.location, "expected 'least' and 'mean_excess', or 'quantiles' alone");
+    context.reject(value.location, "expected 'least' and 'mean_excess', or 'quantiles' alone");
     return std::nullopt;
 }
 

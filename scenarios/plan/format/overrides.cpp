@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
@@ -74,7 +74,7 @@ Value* step(ParseContext& context, SourceLocation location, Value& at, const std
     if (index && at.table() && at.table()->entries.empty()) at.is = Array{};
     if (auto* array = std::get_if<Array>(&at.is)) {
         if (!index || *index > array->size()) {
-            context.refuse(location,
+            context.reject(location,
                            fmt::format("'{}' has {} elements, counted from 0: there is no "
                                        "'{}'",
                                        so_far, array->size(), name));
@@ -85,7 +85,7 @@ Value* step(ParseContext& context, SourceLocation location, Value& at, const std
     }
     Table* table = at.table();
     if (!table) {
-        context.refuse(location,
+        context.reject(location,
                        fmt::format("'{}' is {}, and has no '{}'", so_far, describe(at), name));
         return nullptr;
     }
@@ -102,7 +102,7 @@ void apply(ParseContext& context, SourceLocation location, const std::string& se
                           ? std::nullopt
                           : path_of(std::string_view(setting).substr(0, equals));
     if (!path) {
-        return context.refuse(location,
+        return context.reject(location,
                               "expected key=value, such as cluster.brokers=5 or "
                               "topic.0.config.min.insync.replicas=1");
     }
@@ -122,24 +122,25 @@ void apply(ParseContext& context, SourceLocation location, const std::string& se
 bool is_password(std::string_view path) {
     using model::config::KeyType;
     using model::config::Scope;
-    const bool is_of_kafka =
+    const bool concerns_kafka =
         path.find("config.") != path.npos || path.starts_with(".ssl") || path.starts_with(".sasl");
     // The next two checks cover password keys that Kafka 4.4 does not define. Such keys belong to
     // scenario files, plugins or earlier Kafka releases.
     if (path.ends_with(".password") || path.ends_with(".delegation.token.master.key")) return true;
-    if (is_of_kafka && path.ends_with(".secret")) return true;
+    if (concerns_kafka && path.ends_with(".secret")) return true;
     // An unknown key also counts as a password if it contains one of the words below. It may be a
     // misspelt password key, or a part of a JAAS line.
     const auto has = [&](const char* word) { return path.find(word) != path.npos; };
     const bool may_be_secret =
-        is_of_kafka ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret",
-                                                     "token", "keystore", "truststore", ".user_"},
-                                          has)
-                    : has(".user.") && path.substr(path.rfind('.')).starts_with(".p");
+        concerns_kafka
+            ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret", "token",
+                                             "keystore", "truststore", ".user_"},
+                                  has)
+            : has(".user.") && path.substr(path.rfind('.')).starts_with(".p");
     while (true) {
         for (const Scope scope : {Scope::kBroker, Scope::kProducer, Scope::kConsumer}) {
-            if (const auto* facts = model::config::find_key(scope, path))
-                return facts->type == KeyType::kPassword;
+            if (const auto* events = model::config::find_key(scope, path))
+                return events->type == KeyType::kPassword;
         }
         const std::size_t dot = path.find('.');
         if (dot == std::string_view::npos) return may_be_secret;
@@ -213,7 +214,7 @@ void confine_names_at(ParseContext& context, const std::string& path, const Valu
         if (!varied.starts_with(".hunt")) confine_names_at(context, varied, drawn, "");
     } else if (value.text()) {
         const auto allowed = confine_name(context, path, value, base);
-        if (!allowed) context.refuse(value.location, allowed.error());
+        if (!allowed) context.reject(value.location, allowed.error());
     }
 }
 

@@ -17,14 +17,14 @@ ParseContext::ParseContext(Language language, std::string path, std::vector<std:
       options_(std::move(options)),
       broker_file_lines_(broker_file_lines) {}
 
-void ParseContext::refuse(SourceLocation location, std::string message) {
+void ParseContext::reject(SourceLocation location, std::string message) {
     Error error{.location = location, .message = std::move(message)};
     if (!sim::contains(errors_, error)) errors_.push_back(std::move(error));
 }
 
 std::nullopt_t ParseContext::expect(const Value& value, std::string_view what,
                                     std::string_view meant) {
-    refuse(value.location, fmt::format("expected {}, found {}{}", what, describe(value), meant));
+    reject(value.location, fmt::format("expected {}, found {}{}", what, describe(value), meant));
     return std::nullopt;
 }
 
@@ -42,7 +42,7 @@ void ParseContext::limit_texts(const Value& value) {
 }
 
 void ParseContext::limit_text(SourceLocation location, std::string_view text) {
-    if (text.size() > kStringBytesMost) refuse(location, "expected a text of at most 16 KiB");
+    if (text.size() > kMaxStringBytes) reject(location, "expected a text of at most 16 KiB");
 }
 
 void ParseContext::validate_later(SourceLocation location, Validator validate) {
@@ -59,9 +59,9 @@ void ParseContext::validate(const Scenario& scenario) {
     std::optional<Scenario> closed;
     if (scenario.real_clients) closed.emplace(scenario).real_clients.reset();
     for (const Pending& each : pending_) {
-        const Scenario& known = closed && !each.is_of_fault ? *closed : scenario;
+        const Scenario& known = closed && !each.concerns_fault ? *closed : scenario;
         if (std::string wrong = each.validate(known); !wrong.empty()) {
-            refuse(each.location, std::move(wrong));
+            reject(each.location, std::move(wrong));
         }
     }
     pending_.clear();

@@ -15,7 +15,7 @@ namespace assize::scenarios::format {
 
 /// The maximum length of a string in a file. Kafka's protocol limits strings to 32 KiB. This limit
 /// is lower, because some protocol strings consist of a name from the file plus other text.
-inline constexpr std::size_t kStringBytesMost = 16 << 10;
+inline constexpr std::size_t kMaxStringBytes = 16 << 10;
 
 /// The state of reading one file. It collects the errors, and the checks that must wait until the
 /// whole file has been read.
@@ -42,7 +42,7 @@ public:
     }
 
     /// Adds an error, unless an error has already been reported at this location.
-    void refuse(SourceLocation location, std::string message);
+    void reject(SourceLocation location, std::string message);
     /// Adds an error such as "expected a duration ..., found 5", optionally with a suggestion.
     /// Always returns std::nullopt, so that a codec can return the result directly.
     std::nullopt_t expect(const Value& value, std::string_view what, std::string_view meant = "");
@@ -107,7 +107,7 @@ private:
     struct Pending {
         SourceLocation location;
         Validator validate;
-        bool is_of_fault;
+        bool concerns_fault;
     };
 
     Language language_;

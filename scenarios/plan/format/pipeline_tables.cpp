@@ -39,7 +39,7 @@ Fields<PipelinePlan> fields_of(TableOf<PipelinePlan>) {
         field<&P::group, GroupNameCodec>("group", "Kafka's group.id; default: the name"),
         field<&P::from, ListCodec<TopicCodec, 1>>("from", "the input topics", Presence::kRequired),
         field<&P::to, TopicCodec>("to", "the output topic", Presence::kRequired),
-        field<&P::workers, NumberCodec<std::int32_t, 1, kClientsMost>>(
+        field<&P::workers, NumberCodec<std::int32_t, 1, kMaxClients>>(
             "workers", "the number of workers; default: 1"),
         field<&P::transactional_id, TransactionalIdCodec>(
             "transactional_id",
@@ -140,14 +140,14 @@ void validate_table(ParseContext& context, const Value& value, PipelinePlan& pip
     if (pipeline.group.empty()) pipeline.group = pipeline.name;
     if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
     if (sim::contains(pipeline.from, pipeline.to)) {
-        context.refuse(location_of(value, "to"), "a pipeline cannot write to its input topic");
+        context.reject(location_of(value, "to"), "a pipeline cannot write to its input topic");
     }
     if (pipeline.abort_ratio == sim::Chance::always()) {
-        context.refuse(location_of(value, "abort_ratio"),
+        context.reject(location_of(value, "abort_ratio"),
                        "a pipeline that aborts all transactions makes no progress");
     }
     if (pipeline.offsets == PipelineOffsets::kByConsumer && !pipeline.group_metadata) {
-        context.refuse(location_of(value, "group_metadata"),
+        context.reject(location_of(value, "group_metadata"),
                        "'group_metadata' is only allowed with offsets = \"in_transaction\"");
     }
     validate_idempotence(context, value, "producer_config", pipeline.producer_config);

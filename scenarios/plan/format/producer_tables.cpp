@@ -19,10 +19,10 @@ namespace {
 
 using model::config::ProducerConfig;
 
-constexpr std::int32_t kValueBytesMost = 16 << 20;
+constexpr std::int32_t kMaxValueBytes = 16 << 20;
 
-using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
-using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
+using PartitionNumber = NumberCodec<std::int32_t, 0, kMaxPartitions - 1>;
+using ValueBytes = NumberCodec<std::int32_t, 0, kMaxValueBytes>;
 // Records per second. The rate has a maximum because the interval between two sends is rounded to
 // whole nanoseconds. At a higher rate, the rounding error would exceed 1%.
 using SendRate = NumberCodec<std::int64_t, 1, 10'000'000>;
@@ -46,9 +46,9 @@ struct SendCodec {
 };
 
 std::optional<sim::Duration> read_send_time(ParseContext& context, const Value& value) {
-    constexpr std::int64_t kMicrosecondsMost = 2 * kLongestTime / 1000;
+    constexpr std::int64_t kMaxMicroseconds = 2 * kLongestTime / 1000;
     if (value.text()) return SendTime::read(context, value);
-    const auto at = read_number(context, value, 0, kMicrosecondsMost);
+    const auto at = read_number(context, value, 0, kMaxMicroseconds);
     if (!at) return std::nullopt;
     return sim::Duration::microseconds(*at);
 }
@@ -68,10 +68,10 @@ std::optional<SendPlan> SendCodec::read(ParseContext& context, const Value& valu
     const auto at = read_send_time(context, (*parts)[0]);
     auto topic = TextCodec::read(context, (*parts)[1]);
     const auto partition =
-        NumberCodec<std::int32_t, -1, kPartitionsMost - 1>::read(context, (*parts)[2]);
+        NumberCodec<std::int32_t, -1, kMaxPartitions - 1>::read(context, (*parts)[2]);
     auto key = TextCodec::read(context, (*parts)[3]);
     const auto bytes =
-        NumberCodec<std::int32_t, kTombstone, kValueBytesMost>::read(context, (*parts)[4]);
+        NumberCodec<std::int32_t, kTombstone, kMaxValueBytes>::read(context, (*parts)[4]);
     if (!at || !topic || !partition || !key || !bytes) return std::nullopt;
     SendPlan send{.at = *at, .topic = std::move(*topic), .value_bytes = *bytes};
     if (*partition >= 0) send.partition = *partition;
@@ -92,10 +92,10 @@ Value SendCodec::write(const SendPlan& send) {
 // --- The keys that become a RecordTemplate.
 
 sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::string& path) {
-    constexpr std::uintmax_t kFileBytesMost = 16 << 20;
+    constexpr std::uintmax_t kMaxFileBytes = 16 << 20;
     if (auto file = os::open_input(path); !file) return sim::Failure(std::move(file.error()));
     std::error_code not_regular;
-    if (std::filesystem::file_size(path, not_regular) > kFileBytesMost) {
+    if (std::filesystem::file_size(path, not_regular) > kMaxFileBytes) {
         return sim::Failure(path + ": expected a regular file of at most 16 MiB");
     }
     const auto text = TRY(os::read_whole_file(path));
@@ -104,7 +104,7 @@ sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::st
     int number = 1;
     for (std::string line; std::getline(stream, line); ++number) {
         if (line.ends_with('\r')) line.pop_back();
-        if (line.size() > kStringBytesMost || !sim::is_utf8(line)) {
+        if (line.size() > kMaxStringBytes || !sim::is_utf8(line)) {
             return sim::Failure(
                 fmt::format("{}:{}: expected a line of at most 16 KiB in UTF-8", path, number));
         }
@@ -122,7 +122,7 @@ struct TemplateCodec : TextCodec {
         for (const std::string_view each : placeholders_in(*text)) {
             if (sim::contains(kPlaceholders, each)) continue;
             const std::vector<std::string> known(kPlaceholders.begin(), kPlaceholders.end());
-            context.refuse(value.location, unknown_word("placeholder", each, known));
+            context.reject(value.location, unknown_word("placeholder", each, known));
         }
         return text;
     }
@@ -130,7 +130,7 @@ struct TemplateCodec : TextCodec {
 
 void validate_header_name(ParseContext& context, const Entry& header) {
     if (header.key != kSendHeader) return;
-    context.refuse(header.location,
+    context.reject(header.location,
                    fmt::format("expected another name: Assize adds the header {}", kSendHeader));
 }
 
@@ -145,7 +145,7 @@ struct FileLinesCodec : ListCodec<TextCodec> {
         const std::filesystem::path scenario = value.location.option > 0 ? "" : context.path();
         auto lines = record_lines_of((scenario.parent_path() / *name).string());
         if (lines) return std::move(*lines);
-        context.refuse(value.location, std::move(lines.error()));
+        context.reject(value.location, std::move(lines.error()));
         return std::nullopt;
     }
     static Table schema(Language language) { return TextCodec::schema(language); }
@@ -161,7 +161,7 @@ void validate_templates(ParseContext& context, const Value& value, ProducerScena
                                      {"file", "value_bytes"},
                                      {"lines", "value_bytes"}}) {
         if (!value.has(one) || !value.has(other)) continue;
-        context.refuse(location_of(value, other),
+        context.reject(location_of(value, other),
                        fmt::format("expected '{}' or '{}', not both", one, other));
     }
     if (has_lines && !producer.value) producer.value = "{line}";
@@ -175,10 +175,10 @@ void validate_templates(ParseContext& context, const Value& value, ProducerScena
     note("value", producer.value);
     for (const auto& header : producer.headers) note("headers", header.second);
     if (!with_line.empty() && !has_lines) {
-        context.refuse(location_of(value, with_line), "{line} needs the key 'file' or 'lines'");
+        context.reject(location_of(value, with_line), "{line} needs the key 'file' or 'lines'");
     }
     if (with_line.empty() && has_lines) {
-        context.refuse(location_of(value, "value"),
+        context.reject(location_of(value, "value"),
                        "the lines are not used: expected {line} in 'key', 'value' or 'headers'");
     }
 }
@@ -218,22 +218,22 @@ struct TimestampCodec {
 void validate_pace(ParseContext& context, const Value& value, const ProducerScenario& producer) {
     const int paces = int{value.has("rate")} + int{value.has("every")} + int{value.has("sends")};
     if (paces == 0) {
-        context.refuse(value.location,
+        context.reject(value.location,
                        "a producer needs 'rate' (records a second), 'every' (the gap between "
                        "two) or 'sends' (a list)");
     }
     if (paces > 1) {
-        context.refuse(value.location,
+        context.reject(value.location,
                        "'rate', 'every' and 'sends' contradict each other: a producer "
                        "has one of them");
     }
     if (value.has("sends")) {
         if (producer.count > 1) {
-            context.refuse(location_of(value, "count"),
+            context.reject(location_of(value, "count"),
                            "'sends' is for one producer: 'count' is not allowed");
         }
     } else if (!value.has("topic")) {
-        context.refuse(value.location, "the key 'topic' is missing: the topic to send to");
+        context.reject(value.location, "the key 'topic' is missing: the topic to send to");
     }
 }
 
@@ -247,7 +247,7 @@ void validate_client_name(ParseContext& context, const Value& value,
                       std::all_of(name->begin() + static_cast<std::ptrdiff_t>(kind.size()) + 1,
                                   name->end(), [](char c) { return c >= '0' && c <= '9'; });
     if (!good) {
-        context.refuse(location_of(value, "name"),
+        context.reject(location_of(value, "name"),
                        fmt::format("expected a name such as {}-1", kind));
     }
     context.validate_later(
@@ -308,7 +308,7 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
     return {
         field<&P::name, TextCodec>("name", "the name: producer-1, producer-2 ...",
                                    Presence::kRequired, In::kPlans),
-        field<&P::count, NumberCodec<std::int32_t, 1, kClientsMost>>(
+        field<&P::count, NumberCodec<std::int32_t, 1, kMaxClients>>(
             "count", "the number of clients; default: 1", In::kScenarios),
         field<&P::topic, TopicCodec>("topic", "the topic to send to", In::kScenarios),
         field<&P::rate, SendRate>(
@@ -390,7 +390,7 @@ void validate_transactions(ParseContext& context, const Value& value,
     if (producer.transactional_id) {
         validate_idempotence(context, value, "config", producer.config);
         if (producer.resend) {
-            context.refuse(location_of(value, "resend"),
+            context.reject(location_of(value, "resend"),
                            "'resend' is for producers without transactions: one that fails is "
                            "aborted as a whole");
         }
@@ -399,7 +399,7 @@ void validate_transactions(ParseContext& context, const Value& value,
     for (const std::string_view key :
          {"records_per_transaction", "abort_ratio", "flush_before_abort"}) {
         if (!value.has(key)) continue;
-        context.refuse(location_of(value, key),
+        context.reject(location_of(value, key),
                        fmt::format("'{}' is for transactions: the key 'transactional_id' is "
                                    "missing",
                                    key));
@@ -415,15 +415,15 @@ void validate_table(ParseContext& context, const Value& value, ProducerScenario&
     if (producer.starts) validate_time(context, location_of(value, "starts"), *producer.starts);
     if (!context.is_plan()) validate_pace(context, value, producer);
     if (!std::ranges::is_sorted(producer.sends, {}, &SendPlan::at)) {
-        context.refuse(location_of(value, "sends"), "'sends' must be in the order of time");
+        context.reject(location_of(value, "sends"), "'sends' must be in the order of time");
     }
     validate_chosen_partition(context, location_of(value, "partition"), producer);
     if (!producer.rule) return;
     const SourceLocation location = location_of(value, "rule");
     validate_chosen_partition(context, location, *producer.rule);
-    if (!producer.sends.empty()) context.refuse(location, "expected 'rule' or 'sends', not both");
+    if (!producer.sends.empty()) context.reject(location, "expected 'rule' or 'sends', not both");
     if (producer.rule->rate.has_value() == producer.rule->every.has_value()) {
-        context.refuse(location, "a rule needs either 'rate' or 'every'");
+        context.reject(location, "a rule needs either 'rate' or 'every'");
     }
 }
 

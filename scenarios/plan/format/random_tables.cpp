@@ -21,7 +21,7 @@ struct DurationRangeCodec {
         const auto both = ListCodec<One, 2>::read(context, value);
         if (!both || both->size() < 2) return std::nullopt;
         if (both->size() > 2 || (*both)[0] > (*both)[1]) {
-            context.refuse(value.location, "expected [minimum, maximum]");
+            context.reject(value.location, "expected [minimum, maximum]");
             return std::nullopt;
         }
         return type{(*both)[0], (*both)[1]};
@@ -86,9 +86,9 @@ void validate_table(ParseContext& context, const Value& value, RandomFaults& fau
     context.validate_later(location_of(value, "every"),
                            [every = faults.every](const Scenario& scenario) -> std::string {
                                const std::int64_t count = scenario.phases.faults / every;
-                               if (count <= kRandomFaultsMost) return "";
+                               if (count <= kMaxRandomFaults) return "";
                                return fmt::format("these would be {} faults; a run has at most {}",
-                                                  count, kRandomFaultsMost);
+                                                  count, kMaxRandomFaults);
                            });
     validate_random_kinds(context, location_of(value, "kinds"), faults.kinds);
     validate_for_app(context, location_of(value, "kinds"), faults);
@@ -114,11 +114,11 @@ Fields<SchedulePlan> fields_of(TableOf<SchedulePlan>) {
 
 void validate_table(ParseContext& context, const Value& value, SchedulePlan& schedule) {
     if (!schedule.changes.empty() && schedule.order != sim::kernel::ReadyOrder::kPriority) {
-        context.refuse(location_of(value, "changes"),
+        context.reject(location_of(value, "changes"),
                        "'changes' is only allowed with order = \"priority\"");
     }
     if (!std::ranges::is_sorted(schedule.changes)) {
-        context.refuse(location_of(value, "changes"), "the steps are not in ascending order");
+        context.reject(location_of(value, "changes"), "the steps are not in ascending order");
     }
 }
 

@@ -34,7 +34,7 @@ std::string name_of_file(std::string_view path) {
 bool validate_language(ParseContext& context, const Table& table) {
     const Entry* version = table.find("plan");
     if (table.entries.empty()) {
-        context.refuse({.line = 1, .column = 1},
+        context.reject({.line = 1, .column = 1},
                        context.is_plan() ? "the file is empty; expected a plan"
                                          : "the file says nothing; expected a scenario: [cluster], "
                                            "[[topic]], [[producer]], [[fault]] and so on");
@@ -42,18 +42,18 @@ bool validate_language(ParseContext& context, const Table& table) {
     }
     if (!context.is_plan()) {
         if (!version) return true;
-        context.refuse(version->location, "this is a plan, not a scenario");
+        context.reject(version->location, "this is a plan, not a scenario");
         return false;
     }
     if (!version) {
-        context.refuse(
+        context.reject(
             {.line = 1, .column = 1},
             fmt::format("this is not a plan: the line 'plan = {}' is missing", kPlanVersion));
         return false;
     }
     const std::int64_t* number = version->value.number();
     if (number && *number == kPlanVersion) return true;
-    context.refuse(version->value.location,
+    context.reject(version->value.location,
                    fmt::format("this plan has version {}, but this program reads version {}; "
                                "generate it again from its scenario and seed",
                                describe(version->value), kPlanVersion));

@@ -32,10 +32,10 @@ void validate_property(ParseContext& context, const Entry& entry) {
     if (sim::contains(known, entry.key)) return;
     known.insert(known.end(), {kCaveats, kLimits});
     if (sim::contains(checkers::kMeasureNames, entry.key)) {
-        return context.refuse(entry.location,
+        return context.reject(entry.location,
                               fmt::format("'{}' belongs in [expect.limits]", entry.key));
     }
-    context.refuse(entry.location,
+    context.reject(entry.location,
                    fmt::format("there is no property '{}'{}; assize list properties names all",
                                entry.key, did_you_mean(entry.key, known)));
 }
@@ -57,7 +57,7 @@ struct CaveatIdCodec : TextCodec {
     static std::optional<std::string> read(ParseContext& context, const Value& value) {
         auto id = TextCodec::read(context, value);
         if (const auto wrong = id ? check_caveat_id(*id) : std::nullopt) {
-            context.refuse(value.location, *wrong);
+            context.reject(value.location, *wrong);
         }
         return id;
     }
@@ -96,7 +96,7 @@ struct LimitsCodec {
         if (!value.table()) return limits;
         for (const Entry& each : value.table()->entries) {
             if (!sim::contains(names, each.key))
-                context.refuse(each.location, field_detail::unknown_key(each.key, names));
+                context.reject(each.location, field_detail::unknown_key(each.key, names));
         }
         for (std::size_t i = 0; i < names.size(); ++i) {
             if (const Entry* entry = value.table()->find(names[i]))

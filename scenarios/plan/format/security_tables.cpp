@@ -109,14 +109,14 @@ void validate_table(ParseContext& context, const Value& value, UserPlan& user) {
     if (!std::ranges::all_of(user.name, [](unsigned char c) {
             return std::isalnum(c) || c == '-' || c == '_' || c == '.';
         })) {
-        return context.refuse(location, "expected a name of letters, digits, '.', '_' and '-'");
+        return context.reject(location, "expected a name of letters, digits, '.', '_' and '-'");
     }
     if (user.password == "") {
-        context.refuse(location_of(value, "password"),
+        context.reject(location_of(value, "password"),
                        "expected a password that is not empty; without the key, one is made up");
     }
     if (user.name == kOperatorUser || user.name == kNodeUser) {
-        return context.refuse(
+        return context.reject(
             location,
             fmt::format("the run itself has the user '{}'; expected another name", user.name));
     }
@@ -149,17 +149,17 @@ void validate_table(ParseContext& context, const Value& value, AclPlan& acl) {
     require_user(context, location_of(value, "user"), acl.user,
                  [](const Scenario&) { return std::vector<std::string>{"*"}; });
     if (!!acl.topic + !!acl.group + !!acl.transactional_id + acl.cluster != 1) {
-        return context.refuse(value.location,
+        return context.reject(value.location,
                               "expected one of 'topic', 'group', 'transactional_id' and 'cluster'");
     }
     if (!value.has("allow") && !value.has("deny")) {
-        return context.refuse(value.location, "expected 'allow' or 'deny' with some operations");
+        return context.reject(value.location, "expected 'allow' or 'deny' with some operations");
     }
     const std::vector<std::string> valid = operations_for(acl);
     for (const auto& [key, names] : {std::pair{"allow", acl.allow}, std::pair{"deny", acl.deny}}) {
         for (const std::string& name : names) {
             if (sim::contains(valid, name)) continue;
-            context.refuse(location_of(value, key),
+            context.reject(location_of(value, key),
                            fmt::format("this resource has no operation '{}'{}; expected one of {}",
                                        name, did_you_mean(name, valid), fmt::join(valid, ", ")));
         }
@@ -181,7 +181,7 @@ Fields<QuotaPlan> fields_of(TableOf<QuotaPlan>) {
 
 void validate_table(ParseContext& context, const Value& value, QuotaPlan& quota) {
     if (!value.has("user") && !value.has("client_id")) {
-        return context.refuse(value.location, "expected 'user', 'client_id' or both");
+        return context.reject(value.location, "expected 'user', 'client_id' or both");
     }
     require_kraft(context, value.location, "a quota");
     if (quota.user.value_or(std::string(kDefaultEntity)) == kDefaultEntity) return;
@@ -249,12 +249,12 @@ void validate_table(ParseContext& context, const Value& value, SecurityPlan& sec
         require_kraft(context, location_of(value, "between_brokers"), "SCRAM");
     }
     if (security.to_controllers && security.to_controllers->has_scram()) {
-        context.refuse(location_of(value, "to_controllers"),
+        context.reject(location_of(value, "to_controllers"),
                        "a controller has no SCRAM credentials before the first election; expected "
                        "the mechanism PLAIN, or the protocol ssl");
     }
     if (value.has("mechanism") && !security.clients().has_sasl()) {
-        context.refuse(location_of(value, "mechanism"),
+        context.reject(location_of(value, "mechanism"),
                        "a mechanism needs the protocol \"sasl_plaintext\" or \"sasl_ssl\"");
     }
     if (!security.authorizer) return;

@@ -20,14 +20,14 @@ namespace {
 
 // Longer keys are rejected without a suggestion, because comparing them with all known keys would
 // take too long.
-constexpr std::size_t kKeyLettersMost = 200;
+constexpr std::size_t kMaxKeyLetters = 200;
 
 void flatten(ParseContext& context, const Table& table, const std::string& prefix,
              FlatSettings& flat) {
     for (const Entry& each : table.entries) {
         const std::string key = prefix + each.key;
-        if (key.size() > kKeyLettersMost) {
-            context.refuse(each.location, "Kafka has no key that long");
+        if (key.size() > kMaxKeyLetters) {
+            context.reject(each.location, "Kafka has no key that long");
             continue;
         }
         if (const Table* below = each.value.table()) {
@@ -46,7 +46,7 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
         // a command-line option overrides the file, and a later option overrides an earlier one.
         if (before && before->option > each.location.option) continue;
         if (before && before->option == each.location.option) {
-            context.refuse(each.location, fmt::format("the key '{}' is listed twice", key));
+            context.reject(each.location, fmt::format("the key '{}' is listed twice", key));
             continue;
         }
         flat.settings[key] = *text;
@@ -54,7 +54,7 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
     }
 }
 
-std::string describe_key(model::config::Scope scope, const model::config::KeyFacts& key) {
+std::string describe_key(model::config::Scope scope, const model::config::KeyDefinition& key) {
     const auto reason = reason_without_effect(scope, key.name);
     std::string description =
         reason ? fmt::format("no effect here: {}", *reason) : std::string(key.documentation);
@@ -65,7 +65,7 @@ std::string describe_key(model::config::Scope scope, const model::config::KeyFac
     return description;
 }
 
-Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key) {
+Table key_schema(model::config::Scope scope, const model::config::KeyDefinition& key) {
     using model::config::KeyType;
     Array types;
     types.push_back(Value::of("string"));
@@ -87,7 +87,7 @@ Table key_schema(model::config::Scope scope, const model::config::KeyFacts& key)
     return schema;
 }
 
-void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat) {
+void reject_too_many_partitions(ParseContext& context, const FlatSettings& flat) {
     for (const char* key : {"num.partitions", "offsets.topic.num.partitions",
                             "transaction.state.log.num.partitions"}) {
         const auto found = flat.settings.find(key);
@@ -98,10 +98,10 @@ void refuse_too_many_partitions(ParseContext& context, const FlatSettings& flat)
         // The count stays 0 if the text is not a number. validate_settings() reports that error.
         std::int32_t count = 0;
         std::from_chars(text.data() + begin, text.data() + text.size(), count);
-        if (count <= kPartitionsMost) continue;
-        context.refuse(flat.locations.find(key)->second,
+        if (count <= kMaxPartitions) continue;
+        context.reject(flat.locations.find(key)->second,
                        fmt::format("'{}' is {}; a simulated topic has at most {} partitions", key,
-                                   count, kPartitionsMost));
+                                   count, kMaxPartitions));
     }
 }
 
@@ -131,7 +131,7 @@ sim::Result<std::int16_t, std::string> read_level(const std::string& name,
     return *level;
 }
 
-void refuse_if_unavailable(ParseContext& context, SourceLocation location, const std::string& name,
+void reject_if_unavailable(ParseContext& context, SourceLocation location, const std::string& name,
                            std::int16_t level) {
     context.validate_later(location, [name, level](const Scenario& scenario) -> std::string {
         const auto release = release_of(scenario.cluster.zookeepers);
@@ -166,7 +166,7 @@ Value write_settings(const model::config::Settings& settings) {
     return Value::of(std::move(table));
 }
 
-void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
+void reject_impossible_keys(ParseContext& context, model::config::Scope scope,
                             const FlatSettings& flat) {
     for (const auto& setting : flat.settings) {
         const auto validate = [scope, setting](const Scenario& scenario) -> std::string {
@@ -185,12 +185,12 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
         };
         context.validate_later(flat.locations.find(setting.first)->second, validate);
     }
-    if (scope == model::config::Scope::kBroker) refuse_too_many_partitions(context, flat);
+    if (scope == model::config::Scope::kBroker) reject_too_many_partitions(context, flat);
     for (const auto& [key, location] : flat.locations) {
         if (scope == model::config::Scope::kBroker) {
             context.node_keys.push_back({.node = context.node, .key = key, .location = location});
-        } else if (auto refusal = model::config::refusal_of(key)) {
-            context.refuse(location, std::move(*refusal));
+        } else if (auto rejection = model::config::rejection_of(key)) {
+            context.reject(location, std::move(*rejection));
         }
     }
 }
@@ -198,7 +198,7 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
 // The schema also allows nested tables, because TOML reads an unquoted dotted key that way.
 Table settings_schema(model::config::Scope scope) {
     Table properties;
-    for (const model::config::KeyFacts& each : model::config::facts_of(scope)) {
+    for (const model::config::KeyDefinition& each : model::config::definitions_of(scope)) {
         properties.add(std::string(each.name), Value::of(key_schema(scope, each)));
     }
     return object_schema(std::move(properties), Value::of(schema_of_type("object")));
@@ -212,9 +212,9 @@ std::optional<FeaturesCodec::type> FeaturesCodec::read(ParseContext& context, co
         const auto level = read_level(name, text);
         if (level) {
             levels.emplace(name, *level);
-            refuse_if_unavailable(context, flat->locations.find(name)->second, name, *level);
+            reject_if_unavailable(context, flat->locations.find(name)->second, name, *level);
         } else {
-            context.refuse(flat->locations.find(name)->second, level.error());
+            context.reject(flat->locations.find(name)->second, level.error());
         }
     }
     return levels;

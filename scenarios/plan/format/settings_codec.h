@@ -47,7 +47,7 @@ std::string message_of(model::config::Scope scope, const model::config::ConfigEr
 template <class C>
 void validate_settings(ParseContext& context, const FlatSettings& flat) {
     model::config::Settings left = flat.settings;
-    // refuse_impossible_keys() checks these keys later, when the release is known.
+    // reject_impossible_keys() checks these keys later, when the release is known.
     std::erase_if(left, [](const auto& each) {
         return model::config::range_depends_on_release(model::config::kScope<C>, each.first);
     });
@@ -68,7 +68,7 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
         }
         const SourceLocation fallback =
             flat.locations.empty() ? SourceLocation{} : flat.locations.begin()->second;
-        context.refuse(location == flat.locations.end() ? fallback : location->second,
+        context.reject(location == flat.locations.end() ? fallback : location->second,
                        message_of(model::config::kScope<C>, error));
         failed = true;
         if (!is_about_one || left.erase(error.key) == 0) return;
@@ -79,7 +79,7 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
 /// features of the other cluster mode (KRaft or ZooKeeper), too many partitions, and unsupported
 /// client settings. Also rejects values that are outside the range of the cluster's release, and
 /// records the locations of node settings in `context`.
-void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
+void reject_impossible_keys(ParseContext& context, model::config::Scope scope,
                             const FlatSettings& flat);
 
 /// The Kafka settings of a producer, a consumer, a topic or a node. Each setting is validated.
@@ -91,7 +91,7 @@ struct SettingsCodec {
         auto flat = read_flat(context, value);
         if (flat) {
             validate_settings<C>(context, *flat);
-            refuse_impossible_keys(context, model::config::kScope<C>, *flat);
+            reject_impossible_keys(context, model::config::kScope<C>, *flat);
         }
         context.discount_errors_since(errors);
         if (!flat) return std::nullopt;

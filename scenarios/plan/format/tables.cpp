@@ -31,7 +31,7 @@ void validate_times(ParseContext& context, const Value& table, std::string_view 
                     const std::vector<sim::Duration>& times, const ClientCount& clients) {
     if (times.empty()) return;
     if (times.size() > 1 && times.size() != static_cast<std::size_t>(clients.count)) {
-        context.refuse(location_of(table, key),
+        context.reject(location_of(table, key),
                        fmt::format("expected one time, or one for each of the {} {}s ('{}'), "
                                    "found {}",
                                    clients.count, clients.noun, clients.key, times.size()));
@@ -80,7 +80,7 @@ std::optional<Target> TargetCodec::read(ParseContext& context, const Value& valu
     if (!text) return context.expect(value, "a target in quotes, such as \"leader(orders-0)\"");
     const auto target = parse_target(*text);
     if (context.is_plan() && target && target->is_random()) {
-        context.refuse(value.location, fmt::format("'{}' is only allowed in scenarios", *text));
+        context.reject(value.location, fmt::format("'{}' is only allowed in scenarios", *text));
         return std::nullopt;
     }
     context.validate_later(value.location, validate_target, *text);
@@ -125,7 +125,7 @@ void validate_joins_and_leaves(ParseContext& context, const Value& table,
     validate_times(context, table, "joins", joins, clients);
     validate_times(context, table, "leaves", leaves, clients);
     if (context.error_count() == errors && leaves_before_it_joins(joins, leaves)) {
-        context.refuse(location_of(table, "leaves"),
+        context.reject(location_of(table, "leaves"),
                        fmt::format("a {} leaves after it has joined", clients.noun));
     }
 }
@@ -140,7 +140,7 @@ void validate_idempotence(ParseContext& context, const Value& table, std::string
     if (!error || error_of(settings)) return;
     const Entry* entry = table.table()->find(config);
     const auto flat = entry ? read_flat(context, entry->value) : std::nullopt;
-    context.refuse(
+    context.reject(
         flat ? location_of_config_error(*flat, transactional, table.location) : table.location,
         error->message);
 }

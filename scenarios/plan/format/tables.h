@@ -69,10 +69,10 @@ struct ScramUserCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value);
 };
 
-using PartitionCount = NumberCodec<std::int32_t, 1, kPartitionsMost>;
+using PartitionCountCodec = NumberCodec<std::int32_t, 1, kMaxPartitions>;
 
 /// The maximum number of clients in one table.
-inline constexpr std::int32_t kClientsMost = 5'000;
+inline constexpr std::int32_t kMaxClients = 5'000;
 
 /// The bandwidth of a host's network interface.
 using HostBandwidth = BandwidthCodec<1'000'000'000'000>;

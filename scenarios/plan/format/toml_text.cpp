@@ -134,14 +134,14 @@ std::string lines_of(const Table& table) {
 }
 
 // The maximum depth of [a.b.c] headers. Deeper tables are written inline.
-constexpr int kHeaderDepthMost = 2;
+constexpr int kMaxHeaderDepth = 2;
 
 std::string section(const std::string& name, const Table& table, int depth) {
     std::string lines;
     std::string sections;
     for (const Entry& each : table.entries) {
         const Table* below = each.value.table();
-        if (below && depth < kHeaderDepthMost) {
+        if (below && depth < kMaxHeaderDepth) {
             sections += section(name + "." + key_text(each.key), *below, depth + 1);
         } else if (below && holds_only_tables(table)) {
             sections += fmt::format("\n[{}.{}]\n{}", name, key_text(each.key), lines_of(*below));
@@ -156,11 +156,11 @@ std::string section(const std::string& name, const Table& table, int depth) {
 }  // namespace
 
 sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view path) {
-    if (text.size() > kTextBytesMost) {
+    if (text.size() > kMaxTextBytes) {
         return sim::Failure(
             FileError{.path = std::string(path),
                       .message = fmt::format("the file has {} bytes; the maximum is {}",
-                                             text.size(), kTextBytesMost)});
+                                             text.size(), kMaxTextBytes)});
     }
     // The packaged build of toml++ reports errors only by throwing exceptions.
     try {

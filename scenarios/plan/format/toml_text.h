@@ -11,7 +11,7 @@
 namespace assize::scenarios::format {
 
 /// Larger texts are rejected without parsing.
-inline constexpr std::size_t kTextBytesMost = 64u << 20;
+inline constexpr std::size_t kMaxTextBytes = 64u << 20;
 
 /// Parses a TOML text, and records the position of every key and value. `path` is used only in
 /// error messages.

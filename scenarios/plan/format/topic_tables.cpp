@@ -16,7 +16,7 @@ namespace {
 
 using model::config::TopicConfig;
 
-constexpr std::int32_t kReplicasMost = 100;
+constexpr std::int32_t kMaxReplicas = 100;
 
 std::string validate_assignment(const TopicPlan& topic) {
     if (topic.assignment.size() != static_cast<std::size_t>(topic.partitions)) {
@@ -56,8 +56,7 @@ bool inherit(const ParseContext& context, const Value& topic, std::string_view k
     const auto valid = model::config::canonical_settings(model::config::Scope::kBroker, {*given},
                                                          model::config::UnknownKeys::kIgnored);
     if (valid) {
-        into =
-            static_cast<Number>(std::clamp(std::stoi(valid->at(of_cluster)), 1, kPartitionsMost));
+        into = static_cast<Number>(std::clamp(std::stoi(valid->at(of_cluster)), 1, kMaxPartitions));
     }
     return true;
 }
@@ -75,11 +74,11 @@ Fields<TopicPlan> fields_of(TableOf<TopicPlan>) {
     using T = TopicPlan;
     return {
         field<&T::name, TextCodec>("name", "the name, such as orders", Presence::kRequired),
-        field<&T::partitions, PartitionCount>(
+        field<&T::partitions, PartitionCountCodec>(
             "partitions",
             "the number of partitions; default: that of 'assignment', or num.partitions of the "
             "cluster, or 1"),
-        field<&T::replication_factor, NumberCodec<std::int16_t, 1, kReplicasMost>>(
+        field<&T::replication_factor, NumberCodec<std::int16_t, 1, kMaxReplicas>>(
             "replication_factor",
             "the number of replicas; default: that of 'assignment', or default.replication.factor "
             "of the cluster, or 3"),
@@ -100,19 +99,19 @@ void validate_table(ParseContext& context, const Value& value, TopicPlan& topic)
         const Table& table = *value.table();
         if (!table.find("partitions")) {
             topic.partitions = static_cast<std::int32_t>(
-                std::min<std::size_t>(topic.assignment.size(), kPartitionsMost));
+                std::min<std::size_t>(topic.assignment.size(), kMaxPartitions));
         }
         if (!table.find("replication_factor")) {
             topic.replication_factor = static_cast<std::int16_t>(
-                std::min<std::size_t>(topic.assignment.front().size(), kReplicasMost));
+                std::min<std::size_t>(topic.assignment.front().size(), kMaxReplicas));
         }
         if (std::string wrong = validate_assignment(topic); !wrong.empty()) {
-            context.refuse(location_of(value, "assignment"), std::move(wrong));
+            context.reject(location_of(value, "assignment"), std::move(wrong));
         }
     }
     if (!topic.name.empty() && (!model::metadata::is_valid_topic_name(topic.name) ||
                                 model::metadata::is_internal_topic(topic.name))) {
-        context.refuse(location_of(value, "name"),
+        context.reject(location_of(value, "name"),
                        fmt::format("'{}' is not a valid topic name: expected 1 to 249 letters, "
                                    "digits, '.', '_' and '-', and no internal topic of Kafka",
                                    topic.name));
@@ -132,7 +131,7 @@ void validate_topic_configs(ParseContext& context, const Value& file, const Scen
         const auto config = model::config::parse_onto(model::config::topic_defaults(*broker),
                                                       scenario.topics[i].config);
         if (config) continue;
-        context.refuse(location_of((*topics->value.array())[i], "config"), config.error().message);
+        context.reject(location_of((*topics->value.array())[i], "config"), config.error().message);
     }
 }
 

@@ -41,12 +41,12 @@ constexpr std::array kSizes = {
 };
 constexpr std::array kPercents = {Unit{"%", 10'000}};
 
-constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
+constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
 
 // Computes number * 10 + digit. Returns false on overflow.
 bool append_digit(std::int64_t& number, char digit) {
     const std::int64_t value = digit - '0';
-    if (number > (kMost - value) / 10) return false;
+    if (number > (kMax - value) / 10) return false;
     number = number * 10 + value;
     return true;
 }
@@ -67,7 +67,7 @@ std::optional<std::int64_t> read(std::string_view text, std::span<const Unit> un
     if (at < text.size() && text[at] == '.') {
         const std::size_t decimals = ++at;
         for (; at < text.size() && is_digit(text[at]); ++at) {
-            if (!append_digit(number, text[at]) || divisor > kMost / 10) return std::nullopt;
+            if (!append_digit(number, text[at]) || divisor > kMax / 10) return std::nullopt;
             divisor *= 10;
         }
         if (at == decimals) return std::nullopt;

@@ -11,7 +11,7 @@ namespace assize::scenarios::format {
 
 namespace {
 
-constexpr std::size_t kShownTextMost = 60;
+constexpr std::size_t kMaxShownText = 60;
 
 struct Describe {
     std::string operator()(bool flag) const { return fmt::format("{}", flag); }
@@ -19,7 +19,7 @@ struct Describe {
     std::string operator()(const Fraction& fraction) const { return fraction.text; }
     std::string operator()(const std::string& text) const {
         // Truncate a long string, but never in the middle of a UTF-8 character.
-        std::size_t end = std::min(text.size(), kShownTextMost);
+        std::size_t end = std::min(text.size(), kMaxShownText);
         while (end < text.size() && end > 0 && !sim::begins_character(text[end])) --end;
         return fmt::format("'{}{}'", text.substr(0, end), end < text.size() ? "..." : "");
     }

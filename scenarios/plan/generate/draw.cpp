@@ -17,7 +17,7 @@ namespace {
 
 using Kind = TargetText::Kind;
 
-constexpr int kTriesMost = 100;  // The maximum number of attempts to draw a different target.
+constexpr int kMaxTries = 100;  // The maximum number of attempts to draw a different target.
 
 const std::string& one_of(const std::vector<std::string>& names, sim::Random& random) {
     return names[random.below(names.size())];
@@ -109,7 +109,7 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
     const auto draw = [&](Target& text) {
         const auto target = parse_target(text);
         if (target && target->is_random()) {
-            for (int i = 0; i < kTriesMost; ++i) {
+            for (int i = 0; i < kMaxTries; ++i) {
                 text = drawn(*target, scenario, random);
                 if (!sim::contains(met, text)) break;
             }
@@ -127,7 +127,8 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
         draw_partition(*partition, scenario, random);
     if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
         if (event->when.by) draw(*event->when.by);
-        if (event->when.is_of_app() && !event->when.by) event->when.by = only_copy_in(references);
+        if (event->when.concerns_app() && !event->when.by)
+            event->when.by = only_copy_in(references);
         if (event->before && event->before->by) draw(*event->before->by);
     }
 }

@@ -11,7 +11,7 @@
 namespace assize::scenarios::format {
 
 /// The upper limit for the expected number of random faults.
-inline constexpr std::int64_t kRandomFaultsMost = 10'000;
+inline constexpr std::int64_t kMaxRandomFaults = 10'000;
 
 /// Returns the names of the kinds of faults that [[random_faults]] can draw.
 const std::vector<std::string>& random_fault_kinds();

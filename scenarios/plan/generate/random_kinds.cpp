@@ -263,7 +263,7 @@ FaultAction add_partitions(RandomScene& scene) {
     const TopicPlan& topic = any_topic(scene);
     const auto more = static_cast<std::int32_t>(scene.random.between(1, 2));
     return fault::AddPartitions{.topic = topic.name,
-                                .count = std::min(topic.partitions + more, kPartitionsMost)};
+                                .count = std::min(topic.partitions + more, kMaxPartitions)};
 }
 FaultAction alter_min_isr(RandomScene& scene) {
     const TopicPlan& topic = any_topic(scene);

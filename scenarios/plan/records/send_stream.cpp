@@ -9,7 +9,7 @@ namespace assize::scenarios {
 
 namespace {
 
-constexpr std::int64_t kListedSendsMost = 10'000;
+constexpr std::int64_t kMaxListedSends = 10'000;
 
 sim::Duration mean_interval(const SendRule& rule) {
     return rule.rate ? sim::Duration::seconds(1) / *rule.rate : *rule.every;
@@ -75,7 +75,7 @@ std::int64_t expected_sends(const std::vector<ProducerPlan>& producers) {
 }
 
 void list_sends_if_few(std::vector<ProducerPlan>& producers) {
-    if (expected_sends(producers) > kListedSendsMost) return;
+    if (expected_sends(producers) > kMaxListedSends) return;
     for (ProducerPlan& each : producers) {
         if (!each.rule) continue;
         for (SendStream sends(each); sends.peek(); sends.pop()) each.sends.push_back(*sends.peek());

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "model/config/key_facts.h"
+#include "model/config/key_definitions.h"
 #include "model/metadata/features.h"
 #include "scenarios/plan/topology.h"
 #include "sim/numbers.h"

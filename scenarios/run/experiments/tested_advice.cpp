@@ -51,9 +51,9 @@ std::optional<EffectKind> reduced_problem(const std::vector<EffectKind>& problem
                                           const EffectSizes& before, const EffectSizes& after) {
     for (const EffectKind problem : problems) {
         // A reader that is stuck gains nothing if it receives the same records sooner.
-        const bool is_of_reader =
+        const bool concerns_reader =
             problem == EffectKind::kReadOutageMs || problem == EffectKind::kLagMs;
-        if (is_of_reader && after[EffectKind::kStuck] > 0 && after[EffectKind::kLagMs] > 0)
+        if (concerns_reader && after[EffectKind::kStuck] > 0 && after[EffectKind::kLagMs] > 0)
             continue;
         const auto is_worse = [&](EffectKind kind) {
             const bool matters = kind <= problem || kind == EffectKind::kViolations ||

@@ -23,11 +23,11 @@ Effect of_faults(const FaultTools& tools, Names targets, FaultDescription what,
     DownCounts& down_counts = tools.down_counts;
     struct Installed {
         std::vector<sim::DiskFaultGuard> guards;
-        std::uint64_t struck = 0;  // How often the faults that have already ended had an effect.
+        std::uint64_t affected = 0;  // How often the faults that have already ended had an effect.
     };
     const auto installed = std::make_shared<Installed>();
     const auto hits = [installed] {
-        std::uint64_t sum = installed->struck;
+        std::uint64_t sum = installed->affected;
         for (const sim::DiskFaultGuard& guard : installed->guards) sum += guard.hits();
         return sum;
     };
@@ -44,7 +44,7 @@ Effect of_faults(const FaultTools& tools, Names targets, FaultDescription what,
             },
         .revert =
             [&down_counts, installed, hits, targets] {
-                installed->struck = hits();
+                installed->affected = hits();
                 installed->guards.clear();
                 for (const std::string& name : targets) down_counts.revive_if_dead(name);
             },

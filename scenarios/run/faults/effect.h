@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts/trial_values.h"
+#include "model/events/trial_values.h"
 #include "model/types.h"
 #include "scenarios/run/faults/triggers/down_counts.h"
 #include "scenarios/run/faults/triggers/response_watch.h"
@@ -26,7 +26,7 @@ struct FaultTools {
     DownCounts& down_counts;
     Operator& by_operator;
     /// Tells which request a response belongs to. Null if no fault in the plan needs to know that.
-    const ResponseWatch* answers;
+    const ResponseWatch* responses;
     /// False if the checkers may use only the events that can be observed on real Kafka nodes.
     bool sees_nodes = true;
 };
@@ -59,14 +59,14 @@ struct Effect {
     std::function<std::uint64_t()> hits = {};
     /// The result of an admin request, which `ask` or `ask_back` sends. A request takes time, so a
     /// fault that sends one sets `ask` instead of `act`.
-    struct Answer {
+    struct Response {
         std::string error;  // Empty on success.
         std::string message;
     };
-    std::function<Answer(sim::Fiber&, model::client::Admin&)> ask = {};
+    std::function<Response(sim::Fiber&, model::client::Admin&)> ask = {};
     /// Sends the admin request that undoes the fault. If this function is not set, the fault ends
     /// as soon as `ask` has received its response.
-    std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
+    std::function<Response(sim::Fiber&, model::client::Admin&)> ask_back = {};
     /// The groups of hosts that the fault separates, for example in a network partition. The list
     /// is empty if the fault does not separate hosts.
     std::vector<Names> sides = {};
@@ -88,7 +88,7 @@ std::function<void()> for_each_of(const Names& names, Apply apply) {
 }
 
 template <class T>
-Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
+Effect::Response response_of(const model::client::AdminResult<T>& result) {
     if (result) return {};
     return {std::string(to_string(result.error().code)), result.error().message};
 }

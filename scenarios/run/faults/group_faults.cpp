@@ -7,7 +7,7 @@
 #include <memory>
 #include <set>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/faults/effect.h"
@@ -19,7 +19,7 @@ namespace {
 /// The state of a task that reads committed offsets with the admin client until it is stopped.
 struct OffsetReader {
     bool stopped = false;
-    std::uint64_t answers = 0;
+    std::uint64_t responses = 0;
     /// The partitions that have had an offset in any response.
     std::set<model::TopicPartition> seen = {};
 };
@@ -32,13 +32,13 @@ void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetRead
     for (const auto& each : offsets) reader.seen.insert(each.first);
     for (const model::TopicPartition& partition : reader.seen) {
         const std::string name = to_string(partition);
-        model::CommittedOffsetFetched fact{.group = read.group,
-                                           .partition = name,
-                                           .offset = std::nullopt,
-                                           .coordinator_epoch = -1,
-                                           .require_stable = read.require_stable};
-        if (offsets.contains(partition)) fact.offset = offsets.at(partition).offset.value();
-        fiber.incarnation().emit(fact, {.changed = sim::Changed::kNo});
+        model::CommittedOffsetFetched event{.group = read.group,
+                                            .partition = name,
+                                            .offset = std::nullopt,
+                                            .coordinator_epoch = -1,
+                                            .require_stable = read.require_stable};
+        if (offsets.contains(partition)) event.offset = offsets.at(partition).offset.value();
+        fiber.incarnation().emit(event, {.changed = sim::Changed::kNo});
     }
 }
 
@@ -58,14 +58,14 @@ EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& to
 }
 
 EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
-    const auto stable = read.require_stable ? model::client::RequireStable::kYes
-                                            : model::client::RequireStable::kNo;
+    const auto stable = read.require_stable ? model::client::StableOffsets::kYes
+                                            : model::client::StableOffsets::kNo;
     const auto reader = std::make_shared<OffsetReader>();
     const auto go_on_reading = [reader, read, stable, sees_nodes = tools.sees_nodes](
                                    sim::Fiber& fiber, model::client::Admin& admin) {
         while (!reader->stopped) {
             if (const auto offsets = admin.group_offsets(fiber, read.group, stable)) {
-                reader->answers += 1;
+                reader->responses += 1;
                 if (!sees_nodes) state_offsets(fiber, read, *reader, *offsets);
             }
             fiber.sleep(read.every);
@@ -74,7 +74,7 @@ EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools
     return Effect{.what = described(FaultForm::kReadOffsets, read.group, to_words(read.every)),
                   .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
                   .revert = [reader] { reader->stopped = true; },
-                  .hits = [reader] { return reader->answers; }};
+                  .hits = [reader] { return reader->responses; }};
 }
 
 /// Returns the offset that a reset selects, limited to the offsets that the log has.
@@ -120,7 +120,7 @@ model::client::AdminResult<void> reset_offsets(sim::Fiber& fiber, model::client:
                         reset.group, group->state)});
     }
     const auto committed =
-        TRY(admin.group_offsets(fiber, reset.group, model::client::RequireStable::kNo));
+        TRY(admin.group_offsets(fiber, reset.group, model::client::StableOffsets::kNo));
     std::vector<model::TopicPartition> partitions = sim::keys_of(committed);
     if (reset.partition) partitions = {*format::parse_partition(*reset.partition)};
     if (partitions.empty()) {
@@ -147,7 +147,7 @@ EffectResult make_effect(const fault::ResetOffsets& reset, const FaultTools&) {
                          : fmt::format("to {} ago", to_words(*reset.by_duration));
     return Effect{.what = described(FaultForm::kResetOffsets, reset.group, how),
                   .ask = [reset](sim::Fiber& fiber, model::client::Admin& admin) {
-                      return answer_of(reset_offsets(fiber, admin, reset));
+                      return response_of(reset_offsets(fiber, admin, reset));
                   }};
 }
 

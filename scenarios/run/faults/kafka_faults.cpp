@@ -19,7 +19,7 @@ Effect required_operation(FaultDescription what,
                       [error, operate](sim::Fiber& fiber, model::client::Admin&) {
                           const auto done = operate(fiber);
                           *error = done ? "" : done.error();
-                          return Effect::Answer{*error, ""};
+                          return Effect::Response{*error, ""};
                       },
                   .left_undone = [error] { return *error; }};
 }

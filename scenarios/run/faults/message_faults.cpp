@@ -139,7 +139,7 @@ std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) cons
 }
 
 /// A model::rpc::Interceptor that makes brokers respond to the chosen requests with an error. It
-/// also emits the event AnswerInvented. The interceptor runs after the login, in the fiber of the
+/// also emits the event ResponseInvented. The interceptor runs after the login, in the fiber of the
 /// connection, so the responses stay in order.
 ///
 /// If the fault applies to requests, the broker executes only the items that do not get the error.
@@ -153,12 +153,12 @@ std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) cons
 /// An incremental Fetch request does not name its partitions, so the fault could not select them.
 /// While the fault lasts, the brokers therefore force the client to send full Fetch requests. They
 /// act as if they had evicted its fetch session and had no room for a new session (KIP-227).
-class InventedAnswers {
+class InventedResponses {
 public:
     /// Requests from the hosts in `spared` are never affected.
     /// Requires: `world` must exist whenever a method is called.
-    InventedAnswers(const World& world, std::shared_ptr<MessageChoice> choice,
-                    fault::ApiError error, sim::HostSet spared)
+    InventedResponses(const World& world, std::shared_ptr<MessageChoice> choice,
+                      fault::ApiError error, sim::HostSet spared)
         : world_(world), choice_(std::move(choice)), error_(error), spared_(std::move(spared)) {}
 
     model::rpc::HandlerResult operator()(sim::Fiber& fiber,
@@ -171,9 +171,9 @@ private:
     /// Separates the items that get the error from the rest of the request.
     SplitRequest split(const model::wire::RequestHeader& header,
                        const model::wire::Reader& body) const;
-    model::rpc::HandlerResult answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
-                                     model::wire::Reader& body,
-                                     const model::rpc::Handler& next) const;
+    model::rpc::HandlerResult respond(sim::Fiber& fiber, const model::rpc::RequestContext& context,
+                                      model::wire::Reader& body,
+                                      const model::rpc::Handler& next) const;
     bool executes_all() const { return choice_->message().side == fault::Message::Side::kResponse; }
 
     const World& world_;
@@ -194,13 +194,13 @@ std::optional<Request> request_if(const wire::RequestHeader& header, wire::Reade
     return request ? std::optional(std::move(*request)) : std::nullopt;
 }
 
-HandlerResult InventedAnswers::operator()(sim::Fiber& fiber,
-                                          const model::rpc::RequestContext& context,
-                                          wire::Reader& body,
-                                          const model::rpc::Handler& next) const {
+HandlerResult InventedResponses::operator()(sim::Fiber& fiber,
+                                            const model::rpc::RequestContext& context,
+                                            wire::Reader& body,
+                                            const model::rpc::Handler& next) const {
     if (!is_for(context, fiber.process().host().id())) return next(fiber, context, body);
     auto fetch = request_if<wire::FetchRequest>(context.header, body);
-    if (!fetch || !error_.is_of_topic) return answer(fiber, context, body, next);
+    if (!fetch || !error_.concerns_topic) return respond(fiber, context, body, next);
     if (fetch->session_epoch > 0) {
         return HandlerResult::with(
             context, wire::FetchResponse{.error_code = wire::ErrorCode::kFetchSessionIdNotFound});
@@ -208,10 +208,11 @@ HandlerResult InventedAnswers::operator()(sim::Fiber& fiber,
     fetch->session_epoch = -1;
     wire::Reader without_session(
         wire::Bytes(wire::encode_whole(*fetch, context.header.api_version)));
-    return answer(fiber, context, without_session, next);
+    return respond(fiber, context, without_session, next);
 }
 
-bool InventedAnswers::is_for(const model::rpc::RequestContext& context, sim::HostId broker) const {
+bool InventedResponses::is_for(const model::rpc::RequestContext& context,
+                               sim::HostId broker) const {
     sim::HostId peer = context.peer.host;
     if (choice_->is_over() || spared_.contains(peer) || !choice_->selects(context.header))
         return false;
@@ -222,12 +223,12 @@ bool InventedAnswers::is_for(const model::rpc::RequestContext& context, sim::Hos
     return executes_all() ? choice_->selects(broker, peer) : choice_->selects(peer, broker);
 }
 
-SplitRequest InventedAnswers::split(const wire::RequestHeader& header,
-                                    const wire::Reader& body) const {
+SplitRequest InventedResponses::split(const wire::RequestHeader& header,
+                                      const wire::Reader& body) const {
     SplitRequest selected = split_request(header, body, [this](const RequestItem& item) {
-        return choice_->selects(item) && (!error_.is_of_topic || item.topic || item.topic_id);
+        return choice_->selects(item) && (!error_.concerns_topic || item.topic || item.topic_id);
     });
-    if (error_.is_of_topic) return selected;
+    if (error_.concerns_topic) return selected;
     std::set<std::pair<std::optional<std::string>, std::optional<std::string>>> owners;
     for (const RequestItem& item : selected.taken)
         owners.emplace(item.group, item.transactional_id);
@@ -236,8 +237,10 @@ SplitRequest InventedAnswers::split(const wire::RequestHeader& header,
     });
 }
 
-HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
-                                      wire::Reader& body, const model::rpc::Handler& next) const {
+HandlerResult InventedResponses::respond(sim::Fiber& fiber,
+                                         const model::rpc::RequestContext& context,
+                                         wire::Reader& body,
+                                         const model::rpc::Handler& next) const {
     // Decide which items (such as partitions) get the error, and execute the request where
     // necessary. The handler `next` can block, so the fault may have ended when `next` returns.
     SplitRequest parts = split(context.header, body);
@@ -253,7 +256,7 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
     HandlerResult real = HandlerResult::none();
     if (executes_all()) {
         real = next(fiber, context, body);
-        if (real.refusal() || !choice_->takes()) return real;
+        if (real.rejection() || !choice_->takes()) return real;
     } else if (!choice_->takes()) {
         return next(fiber, context, body);
     } else if (parts.has_rest || context.header.api_key == wire::ApiKey::kMetadata) {
@@ -265,34 +268,35 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
 
     // Build the response. As a special case, an ApiVersions response with the error
     // UNSUPPORTED_VERSION is always encoded in version 0.
-    model::rpc::RequestContext answered = context;
+    model::rpc::RequestContext responded = context;
     std::vector<std::byte> frame = real.take_frame();
     if (context.header.api_key == wire::ApiKey::kApiVersions &&
         error_.code == wire::ErrorCode::kUnsupportedVersion) {
-        answered.header.api_version = 0;
+        responded.header.api_version = 0;
         frame.clear();
     }
-    ResponseWithErrors invented = with_errors(answered, std::move(frame), parts.taken, error_);
+    ResponseWithErrors invented = with_errors(responded, std::move(frame), parts.taken, error_);
     for (std::size_t i = 0; i < parts.taken.size(); ++i) {
         const RequestItem& item = parts.taken[i];
         const bool is_repeated = i > 0 && item.group == parts.taken[i - 1].group &&
                                  item.transactional_id == parts.taken[i - 1].transactional_id;
-        if (is_repeated && !error_.is_of_topic) continue;
-        model::AnswerInvented fact{.api = to_string(context.header.api_key),
-                                   .error = to_string(error_.code),
-                                   .is_retriable = is_retriable(error_.code),
-                                   .peer = context.peer.host,
-                                   .correlation_id = std::nullopt,
-                                   .group = item.group,
-                                   .transactional_id = item.transactional_id};
-        if (has_response) fact.correlation_id = context.header.correlation_id;
-        if (executes_all()) fact.replaced = to_string(invented.replaced[i]);
-        if (error_.is_of_topic) fact.partition = choice_->partition_of(item);
-        fiber.incarnation().emit(fact, {.changed = sim::Changed::kYes, .message = context.message});
+        if (is_repeated && !error_.concerns_topic) continue;
+        model::ResponseInvented event{.api = to_string(context.header.api_key),
+                                      .error = to_string(error_.code),
+                                      .is_retriable = is_retriable(error_.code),
+                                      .peer = context.peer.host,
+                                      .correlation_id = std::nullopt,
+                                      .group = item.group,
+                                      .transactional_id = item.transactional_id};
+        if (has_response) event.correlation_id = context.header.correlation_id;
+        if (executes_all()) event.replaced = to_string(invented.replaced[i]);
+        if (error_.concerns_topic) event.partition = choice_->partition_of(item);
+        fiber.incarnation().emit(event,
+                                 {.changed = sim::Changed::kYes, .message = context.message});
     }
-    if (real.refusal()) return real;
+    if (real.rejection()) return real;
     return has_response ? std::move(invented.result)
-                        : HandlerResult::close(model::RefusalReason::kFailedWithoutAnswer);
+                        : HandlerResult::close(model::RejectionReason::kFailedWithoutAnswer);
 }
 
 // --- The effect.
@@ -363,10 +367,10 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     // sim::Rule and let it pick the nth. The description of the sim::Rule then includes the number.
     const bool is_nth = message.nth && !message.count && !message.chance;
     const auto matches = [choice, is_nth,
-                          answers = tools.answers](const sim::FrameInTransit& frame) {
+                          responses = tools.responses](const sim::FrameInTransit& frame) {
         if (!choice->selects(frame.from.host, frame.to.host)) return false;
         const bool is_asking = choice->message().side == Side::kRequest;
-        const auto asked = is_asking ? asked_by(frame) : answers->answered_by(frame);
+        const auto asked = is_asking ? asked_by(frame) : responses->responder(frame);
         if (!asked || !asked->is(choice->message().api)) return false;
         if (!choice->selects_request(is_asking ? frame.bytes : asked->request)) return false;
         return choice->takes() || is_nth;
@@ -384,14 +388,15 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
 
 /// Completes `effect` for a fault that makes brokers respond with an error. By default, the fault
 /// affects only requests from clients. It affects a node's requests only if it names that node.
-Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, const World& world) {
+Effect of_responses(Effect effect, const std::shared_ptr<MessageChoice>& choice,
+                    const World& world) {
     const fault::Message& message = choice->message();
     const bool names_clients =
         !(message.side == Side::kRequest ? message.from : message.to).empty();
     const fault::ApiError error = message.error
                                       ? *fault::find_api_errors(message.api)->find(*message.error)
                                       : fault::ApiError{};
-    const auto interceptor = std::make_shared<const model::rpc::Interceptor>(InventedAnswers(
+    const auto interceptor = std::make_shared<const model::rpc::Interceptor>(InventedResponses(
         world, choice, error, world.hosts(names_clients ? Names() : world.nodes())));
     effect.act = [&world, interceptor] {
         world.model_cluster().interceptors().push_back(interceptor);
@@ -433,7 +438,7 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
                 [&simulation, rest, end] { simulation.at(simulation.now() + rest, end); });
         };
     }
-    return message.is_in_broker() ? of_answers(std::move(effect), choice, world)
+    return message.is_in_broker() ? of_responses(std::move(effect), choice, world)
                                   : of_frames(std::move(effect), choice, tools);
 }
 

@@ -153,8 +153,8 @@ EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
         tools.world, sides, described(FaultForm::kStall, in_words(sides.from), in_words(sides.to)));
 }
 
-EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
-    const auto names = TRY(resolve(tools.world, refuse.target));
+EffectResult make_effect(const fault::Refuse& reject, const FaultTools& tools) {
+    const auto names = TRY(resolve(tools.world, reject.target));
     const World& world = tools.world;
     return of_rules(tools.world, names, described(FaultForm::kRefuse, in_words(names)),
                     [&world, names] {

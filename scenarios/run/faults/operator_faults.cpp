@@ -22,7 +22,7 @@ namespace assize::scenarios {
 namespace {
 
 using model::client::Admin;
-using model::client::ConfigResource;
+using model::client::ConfigTarget;
 
 constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
 
@@ -51,15 +51,15 @@ Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     return wishes;
 }
 
-auto altering(ConfigResource resource, std::string name, Wishes wishes) {
+auto altering(ConfigTarget resource, std::string name, Wishes wishes) {
     return [resource, name = std::move(name), wishes = std::move(wishes)](sim::Fiber& fiber,
                                                                           Admin& admin) {
-        Effect::Answer answer;
+        Effect::Response response;
         for (const auto& [key, value] : wishes) {
-            answer = answer_of(admin.alter_config(fiber, resource, name, key, value));
-            if (!answer.error.empty()) break;
+            response = response_of(admin.alter_config(fiber, resource, name, key, value));
+            if (!response.error.empty()) break;
         }
-        return answer;
+        return response;
     };
 }
 
@@ -72,19 +72,19 @@ EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tool
                           fmt::to_string(fmt::join(reassign.replicas, " "))),
         .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
             const auto alone = by.moves().lock(fiber);
-            return answer_of(admin.reassign_anew(fiber, partition, replicas));
+            return response_of(admin.reassign_anew(fiber, partition, replicas));
         }};
 }
 
 EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
     const auto partition = TRY(partition_named(elect.partition));
-    const auto kind =
-        elect.unclean ? model::client::Election::kUnclean : model::client::Election::kPreferred;
+    const auto kind = elect.unclean ? model::client::RequestedElection::kUnclean
+                                    : model::client::RequestedElection::kPreferred;
     return Effect{.what = described(
                       elect.unclean ? FaultForm::kUncleanElection : FaultForm::kPreferredElection,
                       elect.partition),
                   .ask = [partition, kind](sim::Fiber& fiber, Admin& admin) {
-                      return answer_of(admin.elect_leader(fiber, partition, kind));
+                      return response_of(admin.elect_leader(fiber, partition, kind));
                   }};
 }
 
@@ -92,22 +92,23 @@ EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
     const TopicPlan& topic = create.topic;
     return Effect{.what = described(FaultForm::kCreateTopic, topic.name, topic.partitions),
                   .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
-                      return answer_of(admin.create_topic(fiber, topic));
+                      return response_of(admin.create_topic(fiber, topic));
                   }};
 }
 
 EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
     return Effect{.what = described(FaultForm::kDeleteTopic, del.topic),
                   .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
-                      return answer_of(admin.delete_topic(fiber, topic));
+                      return response_of(admin.delete_topic(fiber, topic));
                   }};
 }
 
 /// Rewrites the znode of a topic, as an old tool that does not know topic ids would do.
 /// Source: Kafka 2.7, AdminZkClient.addPartitions.
 /// Departs: Each new partition gets the replicas of the previous partition, rotated by one.
-Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Client& client,
-                                       const fault::AddPartitions& add) {
+Effect::Response add_partitions_in_znode(sim::Fiber& fiber,
+                                         model::zookeeper::ZooKeeperClient& client,
+                                         const fault::AddPartitions& add) {
     using model::zookeeper::Request;
     const std::string path = model::znodes::topic_path(add.topic);
     client.wait_until_connected(fiber, fiber.after(kWaitForZooKeeper));
@@ -133,13 +134,13 @@ EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tool
                                     add.zookeeper ? " in its znode" : ""),
                   .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
                       if (!add.zookeeper) {
-                          return answer_of(admin.create_partitions(fiber, add.topic, add.count));
+                          return response_of(admin.create_partitions(fiber, add.topic, add.count));
                       }
-                      model::zookeeper::Client client(fiber,
-                                                      {.servers = cluster.zookeeper_addresses()});
-                      Effect::Answer answer = add_partitions_in_znode(fiber, client, add);
+                      model::zookeeper::ZooKeeperClient client(
+                          fiber, {.servers = cluster.zookeeper_addresses()});
+                      Effect::Response response = add_partitions_in_znode(fiber, client, add);
                       client.close(fiber);
-                      return answer;
+                      return response;
                   }};
 }
 
@@ -148,7 +149,7 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     for (const auto& [key, value] : alter.config)
         what.arguments.back() += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
-    const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
+    const auto undo = altering(ConfigTarget::kTopic, alter.topic, as_made(tools.world, alter));
     const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
                                                                             Admin& admin) {
         // Do not restore the settings if a real client has deleted the topic. The admin client
@@ -156,10 +157,10 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
         // name, the request would wrongly change that new topic.
         const auto* image = world.cluster().image();
         const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
-        return is_gone ? Effect::Answer{} : undo(fiber, admin);
+        return is_gone ? Effect::Response{} : undo(fiber, admin);
     };
     return Effect{.what = std::move(what),
-                  .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
+                  .ask = altering(ConfigTarget::kTopic, alter.topic, std::move(set)),
                   .ask_back = ask_back,
                   .keys = sim::keys_of(alter.config)};
 }
@@ -175,8 +176,8 @@ EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
     }
     Wishes set(alter.config.begin(), alter.config.end());
     return Effect{.what = std::move(what),
-                  .ask = altering(ConfigResource::kBroker, name, std::move(set)),
-                  .ask_back = altering(ConfigResource::kBroker, name, std::move(unset)),
+                  .ask = altering(ConfigTarget::kBroker, name, std::move(set)),
+                  .ask_back = altering(ConfigTarget::kBroker, name, std::move(unset)),
                   .keys = sim::keys_of(alter.config)};
 }
 
@@ -187,7 +188,7 @@ EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
     return Effect{.what = before ? described(FaultForm::kDeleteRecords, del.partition, del.before)
                                  : described(FaultForm::kDeleteAllRecords, del.partition),
                   .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
-                      return answer_of(admin.delete_records(fiber, partition, before));
+                      return response_of(admin.delete_records(fiber, partition, before));
                   }};
 }
 

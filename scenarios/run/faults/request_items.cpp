@@ -200,7 +200,7 @@ wire::ErrorCode put_error(Node& node, const RequestItem& item, fault::ApiError e
         const wire::ErrorCode inner = put_error(*entry, item, error);
         if (!is_error(earlier)) earlier = inner;
     });
-    if (!is_innermost && error.is_of_topic) return earlier;
+    if (!is_innermost && error.concerns_topic) return earlier;
     const wire::ErrorCode own = set_error_in(node, error.code);
     if (!is_innermost) return earlier;
     node = Node{};

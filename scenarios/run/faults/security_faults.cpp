@@ -35,12 +35,12 @@ auto changing_acls(Bindings created, Bindings deleted) {
     return [created = std::move(created), deleted = std::move(deleted)](sim::Fiber& fiber,
                                                                         Admin& admin) {
         for (const auto& acl : created) {
-            if (const auto made = admin.create_acl(fiber, acl); !made) return answer_of(made);
+            if (const auto made = admin.create_acl(fiber, acl); !made) return response_of(made);
         }
         for (const auto& acl : deleted) {
-            if (const auto gone = admin.delete_acl(fiber, acl); !gone) return answer_of(gone);
+            if (const auto gone = admin.delete_acl(fiber, acl); !gone) return response_of(gone);
         }
-        return Effect::Answer{};
+        return Effect::Response{};
     };
 }
 
@@ -69,13 +69,13 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
     const auto ask = [acls, at_start, hits](sim::Fiber& fiber, Admin& admin) {
         for (const auto& acl : acls) {
             const auto existed = admin.delete_acl(fiber, acl);
-            if (!existed) return answer_of(existed);
+            if (!existed) return response_of(existed);
             // `hits` counts the ACLs that the fault has deleted. The response "not found" does not
             // prove that nothing was deleted, because an earlier attempt of this request may have
             // succeeded. So lower the count only if the ACL was also missing when the run started.
             if (!*existed && !sim::contains(at_start, acl)) *hits -= 1;
         }
-        return Effect::Answer{};
+        return Effect::Response{};
     };
     return Effect{.what = described(FaultForm::kRevoke, acl_words(revoke.table)),
                   .hits = [hits] { return *hits; },
@@ -102,7 +102,7 @@ EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
         described(rates.empty() ? FaultForm::kRemoveQuota : FaultForm::kSetQuota, owner, rates);
     const auto setting = [&plan](const QuotaPlan& wanted) {
         return [&plan, wanted](sim::Fiber& fiber, Admin& admin) {
-            return answer_of(set_quota(fiber, admin, plan, wanted));
+            return response_of(set_quota(fiber, admin, plan, wanted));
         };
     };
     return Effect{.what = what, .ask = setting(quota), .ask_back = setting(at_start)};
@@ -123,7 +123,7 @@ EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& 
         logins.note_password(rotate.user, password);
         world.simulation().at(world.simulation().now() + rotate.learned_after,
                               [&logins, user = rotate.user] { logins.learn(user); });
-        return Effect::Answer{};
+        return Effect::Response{};
     };
     return Effect{
         .what = described(FaultForm::kRotatePassword, rotate.user, to_words(rotate.learned_after)),
@@ -146,14 +146,14 @@ EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTool
 /// effects of the requests.
 void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& login,
                        const Bindings& acls) {
-    using model::client::ConfigResource;
+    using model::client::ConfigTarget;
     const model::TopicPartition first{login.topic, 0};
     const std::string broker = std::to_string(login.broker);
-    (void)admin.alter_config(fiber, ConfigResource::kTopic, login.topic, "segment.jitter.ms", "1");
-    (void)admin.alter_config(fiber, ConfigResource::kBroker, broker, "log.cleaner.threads", "2");
+    (void)admin.alter_config(fiber, ConfigTarget::kTopic, login.topic, "segment.jitter.ms", "1");
+    (void)admin.alter_config(fiber, ConfigTarget::kBroker, broker, "log.cleaner.threads", "2");
     (void)admin.create_topic(fiber, {.name = login.topic + "-of-" + login.user});
     (void)admin.create_partitions(fiber, login.topic, 8);
-    (void)admin.elect_leader(fiber, first, model::client::Election::kPreferred);
+    (void)admin.elect_leader(fiber, first, model::client::RequestedElection::kPreferred);
     (void)admin.reassign(fiber, first, std::vector{model::BrokerId(login.broker)});
     (void)admin.delete_records(fiber, first, std::nullopt);
     (void)admin.alter_scram_credential(fiber, "other", "SCRAM-SHA-256", "password");

@@ -162,7 +162,7 @@ void sample_lag_sums(const Scrape& scrape, Samples& samples) {
 
 void sample_up(const Scrape& scrape, Samples& samples) {
     for (const NodeStatus& node : scrape.cluster.nodes) {
-        add_sample(samples, {{"instance", node.name}}, answers_scrapes(node));
+        add_sample(samples, {{"instance", node.name}}, serves_scrapes(node));
     }
 }
 
@@ -361,7 +361,7 @@ const MetricRow kMetricRows[] = {
 Scrape read_scrape(const World& world, const NodeCounters& counters) {
     Scrape scrape{.cluster = read_status(world, Viewpoint::kClient), .reports = {}};
     for (const NodeStatus& node : scrape.cluster.nodes) {
-        if (world.plan().on || !answers_scrapes(node) || !world.model_cluster().view(node.name))
+        if (world.plan().on || !serves_scrapes(node) || !world.model_cluster().view(node.name))
             continue;
         scrape.reports.push_back(
             report_of_node(world, node, counters.of(world.process(node.name).id())));
@@ -369,7 +369,7 @@ Scrape read_scrape(const World& world, const NodeCounters& counters) {
     return scrape;
 }
 
-bool answers_scrapes(const NodeStatus& node) {
+bool serves_scrapes(const NodeStatus& node) {
     return node.state == "up" || node.state == "starting" || node.state == "stopping";
 }
 

@@ -62,7 +62,7 @@ struct Scrape {
 /// Requires: The conditions of read_status() are met.
 Scrape read_scrape(const World& world, const NodeCounters& counters);
 /// Returns true if the node is neither down nor paused.
-bool answers_scrapes(const NodeStatus& node);
+bool serves_scrapes(const NodeStatus& node);
 
 inline constexpr std::string_view kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 

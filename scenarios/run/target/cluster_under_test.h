@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "model/cluster.h"
-#include "model/facts/broker.h"
+#include "model/events/broker.h"
 #include "scenarios/plan/plan.h"
 #include "sim/result.h"
 #include "sim/simulation.h"

@@ -72,7 +72,7 @@ void Operator::remove_quotas() {
 
 model::client::AdminResult<void> set_quota(sim::Fiber& fiber, model::client::Admin& admin,
                                            const Plan& plan, const QuotaPlan& quota) {
-    model::client::QuotaEntity entity;
+    model::client::ClientQuotaEntity entity;
     if (quota.user) entity["user"] = principal_name(plan, *quota.user);
     if (quota.client_id) entity["client-id"] = quota.client_id;
     if (quota.user == kDefaultEntity) entity["user"].reset();

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "scenarios/run/target/world.h"
 
 namespace assize::model::replication {

@@ -22,7 +22,7 @@ namespace assize::scenarios {
 /// Requires: The fiber that has opened the client also destroys it.
 class ProducerClient {
 public:
-    using Result = model::client::TransactionResult;
+    using Result = model::client::TransactionCallResult;
     virtual ~ProducerClient() = default;
 
     /// Returns the error if the producer rejects the record. The callback is then not called.

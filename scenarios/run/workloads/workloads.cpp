@@ -124,7 +124,7 @@ Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
 
 Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     Group& group = groups_[plan.group];
-    group.is_of_pipeline = true;
+    group.concerns_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
         auto consumer =
@@ -179,7 +179,7 @@ bool Workloads::consumers_have_read(const Ends& ends) const {
 
 bool Workloads::pipelines_have_read(const Ends& ends) const {
     return std::ranges::all_of(groups_, [&](const auto& group) {
-        return !group.second.is_of_pipeline || has_read(group.second, ends);
+        return !group.second.concerns_pipeline || has_read(group.second, ends);
     });
 }
 

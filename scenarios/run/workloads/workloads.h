@@ -50,7 +50,7 @@ private:
     struct Group {
         std::vector<std::string> topics;  // The topics that any member subscribes to.
         std::vector<RestartingMember*> members;
-        bool is_of_pipeline = false;
+        bool concerns_pipeline = false;
         sim::Duration metadata_max_age = sim::Duration::zero();  // The largest of any member.
     };
 

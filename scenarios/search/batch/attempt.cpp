@@ -28,7 +28,8 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& 
             .summary = verdict.summary,
             .expected = verdict.expected,
             .observed = verdict.observed,
-            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason,
+            .why_not_guaranteed =
+                verdict.guaranteed == checkers::Guaranteed::kYes ? "" : verdict.reason,
             .caveat = caveat,
             .responsible = verdict.responsible};
 }
@@ -46,7 +47,7 @@ bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& l
     const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
     return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
-                                             property.promise == checkers::Promise::kPromised);
+                                             property.guaranteed == checkers::Guaranteed::kYes);
 }
 
 /// Converts an objection, which is one reason why a run fails, to a Failure.
@@ -63,7 +64,7 @@ Failure failure_of(const checkers::Objection& objection) {
                 .summary = fmt::format(
                     "{} of {} {}: {}", impact->records, impact->of, impact->what,
                     objection.property ? objection.property->summary : impact->sentence),
-                .unpromised = "only --strict rejects this"};
+                .why_not_guaranteed = "only --strict rejects this"};
     }
     const checkers::Expectation& expected = *objection.expectation;
     const std::string& name = expected.caveat.empty() ? expected.property : expected.caveat;

@@ -18,7 +18,7 @@ enum class Judged : std::uint8_t {
     kAsRun,  // Whatever makes `assize run` fail (see checkers::objections_to()).
     /// Like kAsRun, with two differences. A violation of a promised guarantee is a failure even if
     /// the plan expects it. The absence of an expected violation is not a failure.
-    kPromises,
+    kGuarantees,
     /// Also counts violations of guarantees that were not promised, such as losses with acks=1.
     kAll,
 };
@@ -38,7 +38,7 @@ inline int slowness_of(const Plan& plan) {
 struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // The limit in virtual time.
-    Judged judged = Judged::kPromises;
+    Judged judged = Judged::kGuarantees;
     /// Decides whether a violation with a known cause (a caveat) is a failure. A caveat in
     /// `caveats.denied` is a failure, and a caveat in `caveats.allowed` is not, whatever `judged`
     /// says. With Judged::kAll, `caveats.allows_all` is ignored.

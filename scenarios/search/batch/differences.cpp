@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::scenarios {
 namespace {
@@ -29,7 +29,7 @@ public:
         const bool is_commit = sent && sent->api == "OffsetCommit";
         kind_ = is_commit ? std::string_view("OffsetCommit") : event.kind.name;
         if (is_warm_ && (is_commit || sim::contains(kEventsWithClientErrors, kind_)))
-            event.kind.read_fields(event.fact, *this);
+            event.kind.read_fields(event.payload, *this);
     }
 
 private:
@@ -70,14 +70,14 @@ private:
     std::multiset<Commit> commits_;
 };
 
-Failure failure_for_symptom(std::string symptom, bool is_of_real) {
+Failure failure_for_symptom(std::string symptom, bool concerns_real) {
     const std::string what =
         (symptom.find(' ') == symptom.npos ? "a violation of " : "the error ") + symptom;
     const std::string model = fmt::format("{} simulated runs", kSeedsOfComparison);
     std::ranges::replace(symptom, ' ', '-');
     return {.property = kDifferenceProperty,
-            .signature = fmt::format("only-{}-{}", is_of_real ? "real" : "model", symptom),
-            .summary = is_of_real
+            .signature = fmt::format("only-{}-{}", concerns_real ? "real" : "model", symptom),
+            .summary = concerns_real
                            ? fmt::format("two real runs had {}, but none of {} did", what, model)
                            : fmt::format("all {} had {}, but two real runs did not", model, what)};
 }

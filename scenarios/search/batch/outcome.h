@@ -27,7 +27,8 @@ struct Failure {
     std::string summary = {};  // One sentence, taken from the verdict.
     std::string expected = {};
     std::string observed = {};
-    std::string unpromised = {};  // Why the guarantee was not promised. Empty if it was promised.
+    std::string why_not_guaranteed =
+        {};  // Why the guarantee was not promised. Empty if it was promised.
     /// The id of the violation's known cause, or "" if the cause is unknown.
     std::string caveat = {};
     std::optional<checkers::Responsibility> responsible = std::nullopt;  // Only with real clients.

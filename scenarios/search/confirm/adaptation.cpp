@@ -7,7 +7,7 @@
 #include <numeric>
 #include <utility>
 
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/run/experiments/minimise.h"
 #include "scenarios/run/run.h"
@@ -33,7 +33,7 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
     // The code below rejects an anomaly that occurs even without faults. Apply this test only if
     // the anomaly is a stall and Kafka does not guarantee progress in this configuration. Other
     // anomalies are accepted without the test, because some real bugs need no fault.
-    if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
+    if (!anomaly || anomaly->stalled.empty() || anomaly->not_guaranteed.empty()) return anomaly;
     Plan calm = plan;
     calm.faults.clear();
     // Without its faults, the plan may be invalid, because a fault may have created a topic that
@@ -42,7 +42,7 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
         return anomaly;
     return sim::Failure("the plan itself causes " + to_words(*anomaly) +
                         ": the model shows it without any fault, so there is nothing to confirm. " +
-                        anomaly->not_promised);
+                        anomaly->not_guaranteed);
 }
 
 /// Simulates the plan up to kRehearsals times with rehearse(), and returns how many of these runs
@@ -81,7 +81,7 @@ Control control_without(const Plan& plan, std::size_t index) {
     return control;
 }
 
-enum class ControlRuns : std::uint8_t { kUnfit, kBreakOtherPromises, kHold };
+enum class ControlRuns : std::uint8_t { kUnfit, kBreakOtherGuarantees, kHold };
 
 ControlRuns try_control(const Plan& plan, const Anomaly& anomaly) {
     // The plan may be invalid, because the omitted fault may have created a topic that other parts
@@ -92,7 +92,7 @@ ControlRuns try_control(const Plan& plan, const Anomaly& anomaly) {
         const RunResult result = rehearse(plan, number);
         if (result.lacks_verdict() || shows(anomaly, result.verdict)) return ControlRuns::kUnfit;
         if (result.verdict.result != checkers::Result::kHeld)
-            runs = ControlRuns::kBreakOtherPromises;
+            runs = ControlRuns::kBreakOtherGuarantees;
     }
     return runs;
 }
@@ -179,8 +179,8 @@ sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, superv
                                         std::string_view caveat) {
     plan.on = "kafka";  // These refusals are the same for all releases.
     plan.clients = std::nullopt;
-    if (auto refusals = real::lasting_refusals(plan, path, clock); !refusals.empty())
-        return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(refusals)});
+    if (auto rejections = real::lasting_rejections(plan, path, clock); !rejections.empty())
+        return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(rejections)});
     plan.on = std::nullopt;
     if (caveat.empty() && !plan.expected_caveats.empty()) caveat = plan.expected_caveats.front();
     const auto anomaly = anomaly_in_model(plan, caveat);

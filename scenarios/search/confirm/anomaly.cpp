@@ -15,7 +15,7 @@ namespace {
 
 using checkers::PropertyVerdict;
 
-bool is_of_liveness(std::string_view property) {
+bool is_liveness(std::string_view property) {
     const checkers::PropertyRow* row = checkers::find_property(property);
     return row && row->category == checkers::PropertyCategory::kLiveness;
 }
@@ -24,7 +24,7 @@ std::set<Symptom> symptoms_in(const checkers::Verdict& verdict) {
     std::set<Symptom> symptoms;
     for (const PropertyVerdict& property : verdict.properties) {
         for (const std::string& kind : property.anomalies)
-            symptoms.insert({property.name, kind, property.promise});
+            symptoms.insert({property.name, kind, property.guaranteed});
     }
     return symptoms;
 }
@@ -32,7 +32,7 @@ std::set<Symptom> symptoms_in(const checkers::Verdict& verdict) {
 std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
     std::set<std::string> properties;
     for (const Symptom& symptom : symptoms_in(verdict)) {
-        if (is_of_liveness(symptom.property)) properties.insert(symptom.property);
+        if (is_liveness(symptom.property)) properties.insert(symptom.property);
     }
     return properties;
 }
@@ -41,12 +41,12 @@ std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
 /// See anomaly_of() for how they are chosen.
 std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdict& whole,
                                                            std::string_view caveat) {
-    const auto is_promised = [](const PropertyVerdict& each) {
-        return each.promise == checkers::Promise::kPromised;
+    const auto is_guaranteed = [](const PropertyVerdict& each) {
+        return each.guaranteed == checkers::Guaranteed::kYes;
     };
     std::vector<std::function<bool(const PropertyVerdict&)>> ranks{
-        [&](const PropertyVerdict& each) { return is_promised(each) && !each.caveat; }, is_promised,
-        [](const PropertyVerdict&) { return true; }};
+        [&](const PropertyVerdict& each) { return is_guaranteed(each) && !each.caveat; },
+        is_guaranteed, [](const PropertyVerdict&) { return true; }};
     if (!caveat.empty()) {
         ranks = {[caveat](const PropertyVerdict& each) {
             return each.caveat && each.caveat->id == caveat;
@@ -92,7 +92,7 @@ Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
         };
         const PropertyVerdict* seen = of_clients.find(each.name);
         if (std::ranges::any_of(anomaly.symptoms, is_its)) {
-            if (!tried || each.promise == checkers::Promise::kPromised) tried = &each;
+            if (!tried || each.guaranteed == checkers::Guaranteed::kYes) tried = &each;
         } else if (seen && seen->has_violation()) {
             others["less serious, or with another cause"].push_back(each.name);
         } else {
@@ -101,10 +101,10 @@ Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
     }
     for (const auto& [why, names] : others)
         anomaly.not_tried.push_back(fmt::format("{}: {}", fmt::join(names, ", "), why));
-    if (!tried || tried->promise == checkers::Promise::kPromised) return anomaly;
-    anomaly.not_promised = fmt::format("{} is not promised here: {}", tried->name, tried->reason);
+    if (!tried || tried->guaranteed == checkers::Guaranteed::kYes) return anomaly;
+    anomaly.not_guaranteed = fmt::format("{} is not promised here: {}", tried->name, tried->reason);
     if (const checkers::CaveatInfo* known = tried->caveat) {
-        anomaly.not_promised +=
+        anomaly.not_guaranteed +=
             fmt::format(" ({} {}; see {})", to_string(known->kind), known->id, known->reference);
     }
     return anomaly;
@@ -126,7 +126,7 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     std::set<Symptom> of_liveness;
     for (const Symptom& symptom : symptoms_in(of_clients)) {
         if (!is_symptom_of(symptom, finding)) continue;
-        (is_of_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
+        (is_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
     }
     if (!of_safety.empty()) return explained({of_safety}, whole, of_clients, finding);
     if (!of_liveness.empty())

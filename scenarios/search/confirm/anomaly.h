@@ -16,7 +16,7 @@ struct Symptom {
     std::string property;  // The name of the guarantee, such as "delivery.at-most-once".
     /// The kind of violation, such as "duplicate-write". It comes from PropertyVerdict::anomalies.
     std::string kind;
-    checkers::Promise promise;
+    checkers::Guaranteed guaranteed;
     auto operator<=>(const Symptom&) const = default;
 };
 
@@ -30,7 +30,7 @@ struct Anomaly {
     std::set<std::string> stalled = {};
     /// The reason why Kafka does not give the violated guarantees in this configuration. The string
     /// is empty if Kafka does give at least one of these guarantees.
-    std::string not_promised = {};
+    std::string not_guaranteed = {};
     /// Describes the violations that are not part of this anomaly. There is one sentence for each
     /// reason why violations were left out.
     std::vector<std::string> not_tried = {};

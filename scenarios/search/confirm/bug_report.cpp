@@ -218,8 +218,8 @@ void AttemptReport::add_log_lines(reports::Document& page) const {
     }
     for (const std::string& group : format::names_of_groups(scenario)) {
         const std::vector<std::string> members = names_of_members(plan_, group);
-        const auto is_told = [&](const std::string& name) { return named.contains(name); };
-        if (!is_told(group) && std::ranges::none_of(members, is_told)) continue;
+        const auto is_reported = [&](const std::string& name) { return named.contains(name); };
+        if (!is_reported(group) && std::ranges::none_of(members, is_reported)) continue;
         interest.names.insert(group);
         interest.clients.insert(members.begin(), members.end());
     }

@@ -19,7 +19,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/launch/scenario_library.h"
 #include "scenarios/plan/caveat_names.h"
@@ -177,8 +177,8 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, supervisor::C
     }
     if (options.clients.empty()) options.clients = plan.clients.value_or("");
     return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
-        const bool is_refused = why.kind == Obstacle::Kind::kRefused;
-        return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
+        const bool is_rejected = why.kind == Obstacle::Kind::kRefused;
+        return LoadError{is_rejected ? ExitCode::kBadInput : ExitCode::kNothingRan,
                          to_string(why.reasons)};
     });
 }
@@ -193,12 +193,12 @@ sim::Result<void, LoadError> find_real_parts(Confirmation& all, const ConfirmOpt
         plan.clients = "java" + all.on.substr(all.on.find(':'));
     else if (options.clients != "model")
         plan.clients = options.clients;
-    const auto refusals = real::refusals_of_real_parts(plan, options.path, all.clock);
-    if (!refusals.empty()) {
-        if (!options.clients.empty()) return sim::Failure(bad_input(to_string(refusals)));
+    const auto rejections = real::rejections_of_real_parts(plan, options.path, all.clock);
+    if (!rejections.empty()) {
+        if (!options.clients.empty()) return sim::Failure(bad_input(to_string(rejections)));
         plan.clients.reset();
         all.fallback =
-            fmt::format("The model's clients are used, because {}.", refusals.front().message);
+            fmt::format("The model's clients are used, because {}.", rejections.front().message);
     }
     all.kafka = TRY(find_kafka(all.on, plan, common));
     if (!plan.clients) return {};
@@ -216,7 +216,7 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
     };
     for (const char* name : kReportFiles) remove(name);
     for (const char* name : {"model", kControlName, kControlPlanFile}) remove(name);
-    for (std::size_t number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
+    for (std::size_t number = 1; number <= kMaxAttempts; ++number) remove(attempt_name(number));
     if (error) {
         return sim::Failure(
             fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));

@@ -7,7 +7,7 @@
 
 namespace assize::scenarios::confirm {
 
-inline constexpr int kAttemptsMost = 1000;
+inline constexpr int kMaxAttempts = 1000;
 
 /// The options of `assize confirm`.
 struct ConfirmOptions : PlanOptions {

@@ -133,8 +133,8 @@ std::string Confirmation::attempts_in_words() const {
     return words;
 }
 
-std::string Confirmation::promise_in_words() const {
-    const std::string& why = adaptation.anomaly.not_promised;
+std::string Confirmation::guarantee_in_words() const {
+    const std::string& why = adaptation.anomaly.not_guaranteed;
     return why.empty() ? why : "This is not a Kafka bug, because " + why;
 }
 
@@ -192,7 +192,7 @@ std::string Confirmation::json() const {
     for (const KafkaRun& each : attempts) all.push_back(json_of_kafka_run(each));
     Json of_control = control ? json_of_kafka_run(*control) : Json();
     if (control) of_control["without"] = adaptation.control->without;
-    const std::string& not_promised = adaptation.anomaly.not_promised;
+    const std::string& not_guaranteed = adaptation.anomaly.not_guaranteed;
     const Json document{{"schema", 1},
                         {"scenario", adaptation.plan.scenario},
                         {"result", result()},
@@ -200,8 +200,8 @@ std::string Confirmation::json() const {
                         {"clock", clock == supervisor::Clock::kVirtual ? "virtual" : "real"},
                         {"replayable", shown() && shown()->is_replayable()},
                         {"anomaly", symptoms},
-                        {"promised", not_promised.empty()},
-                        {"not_promised", not_promised.empty() ? Json() : Json(not_promised)},
+                        {"promised", not_guaranteed.empty()},
+                        {"not_promised", not_guaranteed.empty() ? Json() : Json(not_guaranteed)},
                         {"not_tried", adaptation.anomaly.not_tried},
                         {"cause_in", cause() ? Json(to_string(*cause()->cause_in)) : Json()},
                         {"changes", adaptation.changes},
@@ -232,12 +232,12 @@ std::string result_in_words(const KafkaRun& real_run) {
 Document confirm_document(const Confirmation& all, Document::Level evidence) {
     const Adaptation& adaptation = all.adaptation;
     const KafkaRun* shown = all.shown();
-    const std::string promise = all.promise_in_words();
+    const std::string guarantee = all.guarantee_in_words();
     std::string label(all.result());
     for (char& each : label) each = static_cast<char>(std::toupper(each));
     Document page(
-        shown && promise.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure, label,
-        all.attempts_in_words());
+        shown && guarantee.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure,
+        label, all.attempts_in_words());
     const auto tell = [&](bool is_warning, const std::string& sentence) {
         page.paragraph(sentence + ".", is_warning ? std::optional(Tone::kUnsure) : std::nullopt);
     };
@@ -248,7 +248,7 @@ Document confirm_document(const Confirmation& all, Document::Level evidence) {
     page.paragraph(all.fallback);
     if (shown && !shown->is_replayable())
         tell(true, "That attempt depended on real time, so its seed may not reproduce it");
-    if (!promise.empty()) tell(true, promise);
+    if (!guarantee.empty()) tell(true, guarantee);
     add_bug_report(page, all, evidence);
     add_attempts(page, all);
     add_tools(page, all);

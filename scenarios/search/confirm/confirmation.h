@@ -55,7 +55,7 @@ struct Confirmation {
     std::string attempts_in_words() const;
     /// Returns the reason why the anomaly is not a Kafka bug. Returns an empty string if the
     /// anomaly violates a guarantee that Kafka gives.
-    std::string promise_in_words() const;
+    std::string guarantee_in_words() const;
     /// Returns the result of the control run, or the reason why there is no control run.
     std::string control_in_words() const;
     /// Returns the known cause (caveat) of the anomaly in the simulated run. Returns null if the

@@ -13,7 +13,7 @@ namespace assize::scenarios::confirm {
 
 namespace {
 
-constexpr std::size_t kDifferencesMost = 4;
+constexpr std::size_t kMaxDifferences = 4;
 constexpr std::string_view kLeadersOf = "leaders of ";
 
 /// The successive leaders of a partition, or the successive errors of a client.
@@ -108,7 +108,7 @@ std::vector<std::string> differences(const reports::EventLog& model,
     }
     std::vector<std::string> sentences;
     for (const auto& each : by_time) {
-        if (sentences.size() < kDifferencesMost) sentences.push_back(each.second);
+        if (sentences.size() < kMaxDifferences) sentences.push_back(each.second);
     }
     if (sentences.empty()) return {"the leaders and the errors of clients are those of the model"};
     return sentences;

@@ -13,7 +13,7 @@ namespace assize::scenarios::confirm {
 
 namespace {
 
-bool is_of(const Anomaly& anomaly, const std::string& property) {
+bool concerns(const Anomaly& anomaly, const std::string& property) {
     return std::ranges::count(anomaly.symptoms, property, &Symptom::property) > 0;
 }
 
@@ -71,7 +71,7 @@ const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdic
 std::string_view KafkaRun::outcome() const {
     if (name == kControlName && ending == Ending::kMissed) {
         const auto is_broken = [](const checkers::PropertyVerdict& each) {
-            return each.has_violation() && each.promise == checkers::Promise::kPromised;
+            return each.has_violation() && each.guaranteed == checkers::Guaranteed::kYes;
         };
         const bool has_other = std::ranges::any_of(run->summary.verdict.properties, is_broken);
         return has_other ? "other-violation" : "held";
@@ -82,7 +82,7 @@ std::string_view KafkaRun::outcome() const {
 
 checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly) {
     const auto is_other = [&](const checkers::PropertyVerdict& each) {
-        return !each.has_violation() || !is_of(anomaly, each.name);
+        return !each.has_violation() || !concerns(anomaly, each.name);
     };
     if (std::ranges::all_of(verdict.properties, is_other)) return verdict;
     std::erase_if(verdict.properties, is_other);

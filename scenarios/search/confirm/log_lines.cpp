@@ -17,8 +17,8 @@
 namespace assize::scenarios::confirm {
 namespace {
 
-constexpr std::size_t kLogLinesMost = 30;
-constexpr std::size_t kLogLineLengthMost = 400;
+constexpr std::size_t kMaxLogLines = 30;
+constexpr std::size_t kMaxLogLineLength = 400;
 /// Parts of the messages at the level INFO that report a change of state.
 constexpr std::string_view kChangesOfState[] = {"starts at leader epoch",
                                                 "Shrinking ISR",
@@ -78,7 +78,7 @@ std::vector<LogEntry> entries_in(const std::filesystem::path& path, std::int64_t
     std::ifstream file(path);
     bool wants_more = false;
     for (std::string line; std::getline(file, line);) {
-        line.resize(std::min(line.size(), kLogLineLengthMost));
+        line.resize(std::min(line.size(), kMaxLogLineLength));
         if (const auto ms = line.starts_with('[') ? ms_of_date(line.c_str() + 1) : std::nullopt) {
             wants_more = *ms >= from_ms && *ms <= to_ms;
             if (wants_more) entries.push_back({*ms, path.stem().string(), line});
@@ -153,7 +153,7 @@ std::string relevant_log_lines(const std::filesystem::path& folder, const LogInt
             distance = std::min(distance, std::abs(entry.ms - step));
         return std::pair(!entry.is_problem(), distance);
     });
-    const std::size_t omitted = all.size() - std::min(all.size(), kLogLinesMost);
+    const std::size_t omitted = all.size() - std::min(all.size(), kMaxLogLines);
     all.resize(all.size() - omitted);
     sim::stable_sort(all, {},
                      [](const LogEntry& entry) { return std::pair(entry.ms, entry.order); });

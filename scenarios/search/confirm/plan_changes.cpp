@@ -8,9 +8,9 @@
 #include <optional>
 #include <set>
 
-#include "model/facts/rpc.h"
-#include "model/facts/trial.h"
-#include "scenarios/kafka/refusals.h"
+#include "model/events/rpc.h"
+#include "model/events/trial.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/run/faults/triggers/event_trigger.h"
 #include "scenarios/run/run.h"
@@ -21,7 +21,7 @@ namespace {
 using namespace sim::literals;
 
 /// A message is unlikely to have caused an event if it precedes the event by more than this time.
-constexpr sim::Duration kMessageAgeMost = 100_ms;
+constexpr sim::Duration kMaxMessageAge = 100_ms;
 
 sim::Duration rounded_up(sim::Duration time, sim::Duration unit) {
     return (time + unit - 1_ns) / unit * unit;
@@ -55,7 +55,7 @@ public:
         if (const auto* fault = event.as<model::FaultBegan>()) on_fault(event, *fault);
         if (!kinds_.contains(event.kind.name) || !event.emitter) return;
         const auto last = last_messages_.find(event.emitter->process);
-        if (last != last_messages_.end() && event.at - last->second.at <= kMessageAgeMost)
+        if (last != last_messages_.end() && event.at - last->second.at <= kMaxMessageAge)
             messages_before_.emplace(event.id, last->second);
     }
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "sim/native/supervisor/sandbox.h"
 
 namespace assize::scenarios {
@@ -30,9 +30,9 @@ sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Pla
             real::is_wrong_choice(choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kUnavailable;
         return sim::Failure(LoadError{code, found.error()});
     }
-    const std::string refusal = real::refusal_of_releases(
+    const std::string rejection = real::rejection_of_releases(
         plan, is_for_clients ? "" : found->version, is_for_clients ? found->version : "");
-    if (!refusal.empty()) return sim::Failure(bad_input(refusal));
+    if (!rejection.empty()) return sim::Failure(bad_input(rejection));
     if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
     on = to_string(choice);
     return std::move(*found);
@@ -56,8 +56,9 @@ sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const
             ExitCode::kUnavailable, "the Java clients need virtual time, but Assize " + *obstacle});
     const supervisor::Clock clock = choose_clock(real_time);
     real_time = clock == supervisor::Clock::kReal;
-    if (const auto refusals = real::refusals_of_real_parts(plan, path, clock); !refusals.empty())
-        return sim::Failure(bad_input(to_string(refusals)));
+    if (const auto rejections = real::rejections_of_real_parts(plan, path, clock);
+        !rejections.empty())
+        return sim::Failure(bad_input(to_string(rejections)));
     std::vector<std::string> parts;
     if (plan.on) parts.push_back("Kafka " + TRY(find_kafka(*plan.on, plan, common)).version);
     if (plan.clients)

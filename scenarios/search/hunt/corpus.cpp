@@ -96,9 +96,10 @@ std::optional<std::string> find_smaller(const std::string& folder, const Failing
     const auto corpus = read_corpus(folder);
     const CorpusEntry* corpus_entry = corpus ? find_open(*corpus, failing.failure) : nullptr;
     const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };
-    const bool is_same =
-        corpus_entry && corpus_entry->plan.cluster.bug == failing.plan.cluster.bug &&
-        corpus_entry->failure.unpromised.empty() == failing.failure.unpromised.empty();
+    const bool is_same = corpus_entry &&
+                         corpus_entry->plan.cluster.bug == failing.plan.cluster.bug &&
+                         corpus_entry->failure.why_not_guaranteed.empty() ==
+                             failing.failure.why_not_guaranteed.empty();
     if (!is_same || size(corpus_entry->plan) >= size(failing.plan)) return std::nullopt;
     return corpus_entry->path;
 }

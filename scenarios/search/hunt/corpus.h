@@ -35,7 +35,9 @@ struct CorpusEntry {
     bool is_open() const;
     /// Returns which violations count in a run of the plan. All violations count if the failure was
     /// found with --strict.
-    Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
+    Judged judged() const {
+        return failure.why_not_guaranteed.empty() ? Judged::kGuarantees : Judged::kAll;
+    }
     /// Returns the options that decide whether a run of the plan fails. If the plan file names a
     /// caveat, these options deny that caveat, so that its violations fail the run.
     AttemptLimits limits() const;
@@ -85,7 +87,7 @@ struct CorpusOptions {
     std::string folder = "corpus";
     int workers = os::number_of_cores();
     bool update = false;
-    Judged judged = Judged::kPromises;
+    Judged judged = Judged::kGuarantees;
 };
 
 /// Adds a failure to a corpus, lists the failures of a corpus, or runs its plans again.

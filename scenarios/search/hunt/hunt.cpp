@@ -80,7 +80,7 @@ constexpr std::int64_t kSingleFaultsPart = 15;
 constexpr std::int64_t kShrinkSeconds = 60;
 /// The minimum time to shrink one kind of failure. With a short budget, it is better to shrink some
 /// failures properly than to give each failure too little time.
-constexpr std::int64_t kLeastShrinkSeconds = 5;
+constexpr std::int64_t kMinShrinkSeconds = 5;
 
 /// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.
 class HuntJobs {
@@ -302,7 +302,7 @@ std::int64_t Hunt::seconds_to_shrink(std::size_t kinds) const {
     const std::int64_t end = *options_.limits.budget_seconds * kNsPerSecond * kSearchPart / 100;
     const std::int64_t left = (end - stopwatch_.elapsed_ns()) / kNsPerSecond;
     return std::min(
-        left, std::max(left / static_cast<std::int64_t>(kinds), kLeastShrinkSeconds * slowness));
+        left, std::max(left / static_cast<std::int64_t>(kinds), kMinShrinkSeconds * slowness));
 }
 
 // --- Deciding when the hunt ends.

@@ -306,16 +306,16 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     auto result = hunt_application(options);
     progress.reset();
     if (result) return end_hunt(std::move(*result), {}, files, common);
-    const NoHunt& refusal = result.error();
+    const NoHunt& rejection = result.error();
     const HuntResult nothing = result_without_runs(settings, options.hunt);
-    files.write(nothing, refusal.why);
+    files.write(nothing, rejection.why);
     if (common.json)
         fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
     const CommonOptions only_summary{.quiet = true, .summary = common.summary};
-    print_document(hunt_document(nothing, {.trouble = refusal.why}), only_summary);
-    fmt::print(stderr, "{}", refusal.output);
-    return print_error(static_cast<ExitCode>(refusal.exit_status),
-                       "the hunt cannot start: " + refusal.why);
+    print_document(hunt_document(nothing, {.trouble = rejection.why}), only_summary);
+    fmt::print(stderr, "{}", rejection.output);
+    return print_error(static_cast<ExitCode>(rejection.exit_status),
+                       "the hunt cannot start: " + rejection.why);
 }
 
 /// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such

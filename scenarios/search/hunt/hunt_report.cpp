@@ -249,8 +249,8 @@ private:
         if (const checkers::CaveatInfo* caveat = checkers::find_caveat(failure.caveat)) {
             document_.paragraph(reports::caveat_sentence(*caveat) + " " +
                                 as_sentence(caveat->summary));
-        } else if (!failure.unpromised.empty()) {
-            document_.paragraph(as_sentence("Kafka allows this: " + failure.unpromised));
+        } else if (!failure.why_not_guaranteed.empty()) {
+            document_.paragraph(as_sentence("Kafka allows this: " + failure.why_not_guaranteed));
         }
         std::vector<Document::Row> rows;
         if (!failure.expected.empty()) rows.push_back({"Expected:", failure.expected});

@@ -195,9 +195,9 @@ template <class Number>
 std::optional<LoadError> take_number(std::string_view option, const std::string& text,
                                      std::uint64_t least, Number& into) {
     if (text.empty()) return std::nullopt;
-    constexpr std::uint64_t kMost = 1'000'000'000'000;
+    constexpr std::uint64_t kMax = 1'000'000'000'000;
     const auto number = parse_seed(text);
-    if (!number || *number < least || *number > kMost) {
+    if (!number || *number < least || *number > kMax) {
         return bad_usage(fmt::format("{} is '{}'; it is a number from {}", option, text, least));
     }
     into = static_cast<std::int64_t>(*number);
@@ -284,9 +284,9 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     const Plan own = options.source.plan(0);
     std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
         const Plan& kept = corpus_entry.plan;
-        const bool is_of_same =
+        const bool concerns_same =
             kept.app && kept.scenario == own.scenario && kept.title == own.title;
-        if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
+        if (settings.command.empty() ? kept.app.has_value() : !concerns_same) return true;
         if (corpus_entry.limits().compares && !settings.compare) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
         if (expected_to_hold.contains(corpus_entry.failure.property)) return false;
@@ -322,8 +322,8 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
     if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
     if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
     if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
-    if (workers > os::kWorkersMost) {
-        return bad_usage(fmt::format("-j is {}; it is at most {}", workers, os::kWorkersMost));
+    if (workers > os::kMaxWorkers) {
+        return bad_usage(fmt::format("-j is {}; it is at most {}", workers, os::kMaxWorkers));
     }
     options.workers = static_cast<int>(workers);
     if (auto wrong = take_budget(settings, limits)) return wrong;

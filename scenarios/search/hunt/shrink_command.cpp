@@ -154,7 +154,7 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
                                                       const std::string& property,
                                                       const AttemptLimits& limits) {
     TRY(confine_run_folder(run_or_plan).map_error(bad_input));
-    if (auto real = refuse_unrepeatable_run(run_or_plan)) return sim::Failure(std::move(*real));
+    if (auto real = reject_unrepeatable_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));
     Outcome outcome = run_once(plan, limits);

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "checkers/core/property_table.h"
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/workers/run_plans.h"
@@ -36,8 +36,8 @@ struct ScreenedSource {
     std::uint64_t screened;
 
     /// Returns the different candidates that fit the real processes. If there is none, returns the
-    /// first plan that does not fit, and sets `refusal`.
-    std::vector<Plan> candidates(std::uint64_t seed, std::string& refusal) const {
+    /// first plan that does not fit, and sets `rejection`.
+    std::vector<Plan> candidates(std::uint64_t seed, std::string& rejection) const {
         std::vector<Plan> plans;
         Plan unfit;
         for (std::uint64_t i = 0; plans.size() < screened && i < 2 * screened + 32; ++i) {
@@ -45,17 +45,17 @@ struct ScreenedSource {
             Plan plan = source.plan(seed + (i * files << 41U));
             plan.seed = seed;
             const std::string why = fit_to(parts, plan);
-            if (i == 0) std::tie(unfit, refusal) = std::tie(plan, why);
+            if (i == 0) std::tie(unfit, rejection) = std::tie(plan, why);
             if (why.empty() && !sim::contains(plans, plan)) plans.push_back(plan);
         }
         if (plans.empty()) return {unfit};
-        refusal.clear();
+        rejection.clear();
         return plans;
     }
 
     Plan plan(std::uint64_t seed) const {
-        std::string refusal;
-        const std::vector<Plan> plans = candidates(seed, refusal);
+        std::string rejection;
+        const std::vector<Plan> plans = candidates(seed, rejection);
         const auto twin = [&](std::uint64_t i) { return twin_with_bug(plans[i], parts); };
         // The model runs in another process, because it may crash.
         std::vector<Outcome> outcomes(plans.size());
@@ -67,7 +67,7 @@ struct ScreenedSource {
         const std::size_t best = most_promising(plans, outcomes);
         Plan chosen = plans[best];
         if (chosen.on && outcomes[best].has_verdict() &&
-            !real::refusals_of(chosen, "", supervisor::Clock::kVirtual).empty()) {
+            !real::rejections_of(chosen, "", supervisor::Clock::kVirtual).empty()) {
             chosen.faults = confirm::with_visible_triggers(twin(best)).plan.faults;
             std::ranges::copy_if(plans[best].faults, std::back_inserter(chosen.faults),
                                  needs_kafka);
@@ -217,11 +217,11 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
                                   options.of_run, std::max<std::size_t>(settings.paths.size(), 1),
                                   static_cast<std::uint64_t>(settings.screen)};
     for (std::uint64_t seed = 0; seed < screened.files; ++seed) {
-        std::string refusal;
-        screened.candidates(seed, refusal);
+        std::string rejection;
+        screened.candidates(seed, rejection);
         const std::string file = options.source.file(seed);
-        if (!refusal.empty())
-            return sim::Failure(bad_input(file.empty() ? refusal : file + ": " + refusal));
+        if (!rejection.empty())
+            return sim::Failure(bad_input(file.empty() ? rejection : file + ": " + rejection));
     }
     // The hunt asks for the plan of a failed run more than once.
     options.source.plan = [screened,

@@ -5,7 +5,7 @@
 
 #include "checkers/core/property_table.h"
 #include "model/metadata/features.h"
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/launch/load_plan.h"
 #include "scenarios/plan/kafka_release.h"
 #include "sim/numbers.h"
@@ -14,7 +14,7 @@ namespace assize::scenarios {
 namespace {
 
 /// The smallest values that the swarm's settings may have on real nodes.
-constexpr std::pair<const char*, std::int64_t> kLeastOnRealNodes[] = {
+constexpr std::pair<const char*, std::int64_t> kMinOnRealNodes[] = {
     // Kafka's first batch of metadata is larger than the model's, and must fit into one segment.
     {"internal.metadata.log.segment.bytes", 4096},
     // A known defect would hide other failures (docs/kafka/follower-overflows-index.md).
@@ -48,10 +48,10 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
             Plan alone;
             alone.on = plan.on;
             alone.faults = {fault};
-            return !real::lasting_refusals(alone, "", supervisor::Clock::kVirtual).empty();
+            return !real::lasting_rejections(alone, "", supervisor::Clock::kVirtual).empty();
         });
     }
-    for (const auto& [key, least] : kLeastOnRealNodes) {
+    for (const auto& [key, least] : kMinOnRealNodes) {
         const auto found = plan.cluster.settings.find(key);
         if (plan.on && plan.scenario == kSwarmPath && found != plan.cluster.settings.end() &&
             sim::parse_number<std::int64_t>(found->second) < least)
@@ -73,10 +73,10 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
     if (real::needs_old_transactions(
             plan, sim::value_or(plan.kafka.releases, "nodes", parts.nodes_version)))
         plan.cluster.features.emplace(model::metadata::kTransactionVersion, std::int16_t{1});
-    if (const auto refusals = real::lasting_refusals(plan, "", supervisor::Clock::kVirtual);
-        !refusals.empty())
-        return refusals.front().message;
-    return real::refusal_of_releases(plan, parts.nodes_version, parts.clients_version);
+    if (const auto rejections = real::lasting_rejections(plan, "", supervisor::Clock::kVirtual);
+        !rejections.empty())
+        return rejections.front().message;
+    return real::rejection_of_releases(plan, parts.nodes_version, parts.clients_version);
 }
 
 std::size_t most_promising(const std::vector<Plan>& plans, const std::vector<Outcome>& outcomes) {

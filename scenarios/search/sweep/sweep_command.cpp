@@ -54,7 +54,7 @@ struct Sweep {
     std::vector<std::string> settings_of(const SweepRun& run) const;
 };
 
-constexpr std::size_t kSweepRunsMost = 10'000;
+constexpr std::size_t kMaxSweepRuns = 10'000;
 
 std::vector<std::string> split_varied_values(std::string_view list) {
     std::vector<std::string> values(1);
@@ -75,8 +75,8 @@ std::vector<std::string> split_varied_values(std::string_view list) {
 
 /// Returns the reason why this key cannot be added to the sweep, or std::nullopt if it can be
 /// added.
-std::optional<std::string> refusal_to_vary(const Sweep& sweep, const std::string& key,
-                                           const std::vector<std::string>& values) {
+std::optional<std::string> rejection_to_vary(const Sweep& sweep, const std::string& key,
+                                             const std::vector<std::string>& values) {
     for (const std::string& value : values) {
         // Reject passwords, because the table and the result files show the values of each run.
         Secrets unused;
@@ -89,9 +89,9 @@ std::optional<std::string> refusal_to_vary(const Sweep& sweep, const std::string
         return key + " has a value twice";
     }
     const std::size_t runs = sweep.runs.size() * values.size();
-    if (runs <= kSweepRunsMost) return std::nullopt;
+    if (runs <= kMaxSweepRuns) return std::nullopt;
     return fmt::format("with {} there are {} combinations; expected at most {}", key, runs,
-                       kSweepRunsMost);
+                       kMaxSweepRuns);
 }
 
 std::vector<std::string> Sweep::settings_of(const SweepRun& run) const {
@@ -114,7 +114,7 @@ sim::Result<Sweep, std::string> sweep_of(const std::vector<std::string>& options
         }
         const std::string key = option.substr(0, equals);
         const std::vector<std::string> values = split_varied_values(option.substr(equals + 1));
-        if (auto why = refusal_to_vary(sweep, key, values)) return sim::Failure(std::move(*why));
+        if (auto why = rejection_to_vary(sweep, key, values)) return sim::Failure(std::move(*why));
 
         sweep.keys.push_back(key);
         const std::vector<SweepRun> earlier = std::exchange(sweep.runs, {});
@@ -195,7 +195,7 @@ std::string swept_result(const SweepRun& run) {
 /// Returns an empty string if the run had no such effect.
 std::string allowed_impact(const SweepRun& run) {
     if (!run.outcome || run.outcome->ending != Outcome::Ending::kHeld ||
-        !checkers::has_impact_beyond_refusals(run.outcome->run_impact))
+        !checkers::has_impact_beyond_rejections(run.outcome->run_impact))
         return "";
     const auto worst =
         std::ranges::min(run.outcome->run_impact.impacts, {}, &checkers::ImpactTotal::impact);
@@ -248,7 +248,7 @@ ExitCode exit_code_of_sweep(const Sweep& sweep) {
 }
 
 /// Returns a document that contains only the overall result of the sweep.
-Document swept_answer(const Sweep& sweep) {
+Document swept_response(const Sweep& sweep) {
     std::size_t failed = 0, lost = 0, affected = 0, open = 0, with_failed_sends = 0;
     for (const SweepRun& run : sweep.runs) {
         failed += has_swept_failure(run);
@@ -316,7 +316,7 @@ Document sweep_document(const Sweep& sweep) {
         for (const SweptFigure& figure : kSweptFigures) row.emplace_back(swept_cell(figure, run));
         row.push_back(swept_result_cell(run));
     }
-    Document document = swept_answer(sweep);
+    Document document = swept_response(sweep);
     document.footer();
     document.table(headings, rows);
     for (const SweepRun& run : sweep.runs) {

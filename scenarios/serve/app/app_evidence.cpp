@@ -33,8 +33,9 @@ std::string identity_in_words(const IdentityPlan& plan) {
 }
 
 std::string target_of(const DeliveryPlan& delivery) {
-    return delivery.group ? *delivery.group + " " + *delivery.from
-                          : fmt::format("{}", fmt::join(delivery.to, checkers::app::Delivery::kOr));
+    return delivery.group
+               ? *delivery.group + " " + *delivery.from
+               : fmt::format("{}", fmt::join(delivery.to, checkers::app::DeliveryRule::kOr));
 }
 
 /// Finds the records that the producer's plan contains, but that the producer never started to
@@ -76,7 +77,7 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
         setup_.identities[topic] = identity_in_words(part);
     setup_.start_offsets = plan_->offsets;
     for (const DeliveryPlan& each : plan_->deliveries) {
-        using enum checkers::app::Delivery::Order;
+        using enum checkers::app::DeliveryRule::Order;
         results_.try_emplace(target_of(each));
         setup_.deliveries.push_back(
             {.from = each.from.value_or(""),
@@ -210,9 +211,9 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
 }
 
 void AppEvidence::on_damaged(std::int64_t line, const std::string& why) {
-    constexpr std::size_t kNamedMost = 3;
+    constexpr std::size_t kMaxNamed = 3;
     process_.incarnation().emit(model::AppLineDamaged{line, why}, {.changed = sim::Changed::kNo});
-    if (errors_.size() == kNamedMost) return;
+    if (errors_.size() == kMaxNamed) return;
     errors_.push_back({.what = fmt::format("ASSIZE_REPORT, line {}: {}", line, why),
                        .kind = RunError::Kind::kDamagedReport});
 }

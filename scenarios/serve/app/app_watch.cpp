@@ -39,10 +39,12 @@ struct AppPosition {
 };
 
 bool is_read_by(const monitor::GroupStatus& group, const std::string& topic) {
-    const auto is_of_topic = [&](const model::TopicPartition& each) { return each.topic == topic; };
-    return std::ranges::any_of(group.offsets, is_of_topic, &monitor::GroupOffset::partition) ||
+    const auto concerns_topic = [&](const model::TopicPartition& each) {
+        return each.topic == topic;
+    };
+    return std::ranges::any_of(group.offsets, concerns_topic, &monitor::GroupOffset::partition) ||
            std::ranges::any_of(group.members, [&](const monitor::MemberStatus& member) {
-               return std::ranges::any_of(member.assignment, is_of_topic);
+               return std::ranges::any_of(member.assignment, concerns_topic);
            });
 }
 
@@ -153,13 +155,13 @@ bool owes_results(const RealClients& clients, const AppPosition& position) {
 }  // namespace
 
 std::string lack_of_app(const RealClients& clients) {
-    constexpr std::size_t kNamedMost = 3;
+    constexpr std::size_t kMaxNamed = 3;
     const Plan& plan = clients.world().plan();
     const ClusterObservation& cluster = clients.recorder().activity().cluster(clients.world());
     AppPosition position = position_of_app(clients, cluster.status);
     std::vector<std::string> parts;
     for (auto& [what, partitions] : position.lacks) {
-        const std::size_t more = partitions.size() - std::min(partitions.size(), kNamedMost);
+        const std::size_t more = partitions.size() - std::min(partitions.size(), kMaxNamed);
         partitions.resize(partitions.size() - more);
         parts.push_back(fmt::format("{} {}{}", what, fmt::join(partitions, ", "),
                                     more > 0 ? fmt::format(" and {} more", more) : ""));

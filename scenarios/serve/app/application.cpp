@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "model/facts/app_records.h"
-#include "sim/facts.h"
+#include "model/events/app_records.h"
+#include "sim/events.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {
@@ -13,7 +13,7 @@ namespace {
 /// The pause before the first restart of an application instance. The pause doubles with each
 /// restart.
 constexpr sim::Duration kFirstPauseOfCopy = sim::Duration::milliseconds(500);
-constexpr int kRestartsOfCopyMost = 4;
+constexpr int kMaxRestartsOfCopy = 4;
 
 }  // namespace
 
@@ -78,7 +78,7 @@ void Application::on_exit(AppCopy& copy, int status) {
         return;
     }
     if (faults_.has_active_fault()) copy.restarts = 0;
-    if (faults_.begun() == 0 || copy.restarts == kRestartsOfCopyMost)
+    if (faults_.begun() == 0 || copy.restarts == kMaxRestartsOfCopy)
         return finish({model::AppEnd::kFailed, false});
     sim::Simulation& simulation = world_.simulation();
     const sim::Duration pause = kFirstPauseOfCopy * (1 << copy.restarts++);

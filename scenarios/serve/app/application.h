@@ -4,7 +4,7 @@
 #include <deque>
 #include <optional>
 
-#include "model/facts/app_process.h"
+#include "model/events/app_process.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/run/target/workload.h"
 #include "scenarios/serve/gateway/gateway.h"

@@ -39,17 +39,17 @@ std::optional<std::string> json_field_in(std::string_view text, std::string_view
 }  // namespace
 
 std::string printable_identity(std::string_view bytes) {
-    constexpr std::size_t kColumnsMost = 64;
+    constexpr std::size_t kMaxColumns = 64;
     constexpr std::size_t kColumnsBeforeHash = 24;
     std::string text;
-    for (const char each : bytes.substr(0, kColumnsMost + 1)) {
+    for (const char each : bytes.substr(0, kMaxColumns + 1)) {
         if (each >= ' ' && each <= '~' && each != '\\') {
             text += each;
         } else {
             text += fmt::format("\\x{:02x}", static_cast<unsigned char>(each));
         }
     }
-    if (text.size() <= kColumnsMost) return text;
+    if (text.size() <= kMaxColumns) return text;
     return fmt::format("{}...#{:016x}", text.substr(0, kColumnsBeforeHash),
                        sim::hash_with_seed(bytes, 0));
 }

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "reports/json/json_text.h"
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/generate/draw.h"
 #include "scenarios/plan/kafka_release.h"
@@ -24,12 +24,12 @@ namespace {
 /// event.
 constexpr std::size_t kFaultsOfClusterMax = 10'000;
 
-Steering::Task answered_with(SteeringAnswer answer) {
-    return [answer = std::move(answer)] { return answer; };
+Steering::Task responded_with(SteeringResponse response) {
+    return [response = std::move(response)] { return response; };
 }
 
-SteeringAnswer no_such_fault(std::int64_t id) {
-    return SteeringAnswer::refusal(404, {fmt::format("this cluster has no fault {}", id)});
+SteeringResponse no_such_fault(std::int64_t id) {
+    return SteeringResponse::rejection(404, {fmt::format("this cluster has no fault {}", id)});
 }
 
 Steering::Json fault_row(std::int64_t id, const FaultStatus& fault) {
@@ -44,7 +44,7 @@ Steering::Json fault_row(std::int64_t id, const FaultStatus& fault) {
             {"reason", text(fault.reason)},
             {"error", text(fault.error)},
             {"hits", fault.hits},
-            {"awaits_answer", fault.awaits_answer},
+            {"awaits_answer", fault.awaits_response},
             {"began_ns", time(fault.began_at)},
             {"ended_ns", time(fault.ended_at)},
             {"fault", fault_json(fault.plan)},
@@ -62,8 +62,9 @@ std::optional<FieldError> why_unsupported(const FaultPlan& fault, const Plan& se
             "only the scenario can name a release, because it is prepared at the start"};
     Plan plan = served;
     plan.faults = {fault};
-    const auto refusals = real::refusals_of(plan, "", supervisor::Clock::kVirtual);
-    return refusals.empty() ? std::nullopt : std::optional(FieldError{refusals.front().message});
+    const auto rejections = real::rejections_of(plan, "", supervisor::Clock::kVirtual);
+    return rejections.empty() ? std::nullopt
+                              : std::optional(FieldError{rejections.front().message});
 }
 
 /// Returns an error if the fault could never find a target.
@@ -100,11 +101,11 @@ std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
 
 }  // namespace
 
-SteeringAnswer SteeringAnswer::ok(const nlohmann::ordered_json& body) {
+SteeringResponse SteeringResponse::ok(const nlohmann::ordered_json& body) {
     return {200, reports::json_text(body)};
 }
 
-SteeringAnswer SteeringAnswer::refusal(int status, const FieldError& error) {
+SteeringResponse SteeringResponse::rejection(int status, const FieldError& error) {
     nlohmann::ordered_json body{{"error", error.message}, {"field", nullptr}};
     if (error.field) body["field"] = *error.field;
     return {status, reports::json_text(body)};
@@ -116,22 +117,22 @@ Steering::Task Steering::add_fault(const Json& request) {
     const std::size_t number = clients_->fault_driver().size();
     if (number >= kFaultsOfClusterMax) {
         const auto message = fmt::format("this cluster has had {} faults; reset it", number);
-        return answered_with(SteeringAnswer::refusal(409, {message}));
+        return responded_with(SteeringResponse::rejection(409, {message}));
     }
     const Scenario known = clients_->scenario_for_faults();
     auto plan = read_fault(request, known, source_.passwords());
-    if (!plan) return answered_with(SteeringAnswer::refusal(400, plan.error()));
+    if (!plan) return responded_with(SteeringResponse::rejection(400, plan.error()));
     sim::Random random = sim::Random(known.seed).split("added faults", number);
     format::draw_targets(*plan, known, random);
     if (const auto error = why_impossible(*plan, world()))
-        return answered_with(SteeringAnswer::refusal(400, *error));
+        return responded_with(SteeringResponse::rejection(400, *error));
     source_.enter({.kind = Input::Kind::kAddFault,
                    .frame = model::wire::Bytes::copy_of(fault_json(*plan).dump())});
     return after_turn([this, id = static_cast<std::int64_t>(number) + 1] { return fault(id); });
 }
 
 Steering::Task Steering::end_fault(std::int64_t id) {
-    if (!has_fault(id)) return answered_with(no_such_fault(id));
+    if (!has_fault(id)) return responded_with(no_such_fault(id));
     source_.enter({.kind = Input::Kind::kEndFault, .socket = static_cast<SocketId>(id - 1)});
     return after_turn([this, id] { return fault(id); });
 }
@@ -141,12 +142,12 @@ Steering::Task Steering::heal() {
     return after_turn([this] { return faults(); });
 }
 
-Steering::Task Steering::after_turn(std::function<SteeringAnswer()> answer) const {
-    return [this, answer = std::move(answer), turn = source_.turns(),
-            cluster = resets_]() -> std::optional<SteeringAnswer> {
-        if (resets_ != cluster) return SteeringAnswer::refusal(409, {"the cluster was reset"});
+Steering::Task Steering::after_turn(std::function<SteeringResponse()> respond) const {
+    return [this, respond = std::move(respond), turn = source_.turns(),
+            cluster = resets_]() -> std::optional<SteeringResponse> {
+        if (resets_ != cluster) return SteeringResponse::rejection(409, {"the cluster was reset"});
         if (source_.turns() == turn) return std::nullopt;
-        return answer();
+        return respond();
     };
 }
 
@@ -154,31 +155,33 @@ bool Steering::has_fault(std::int64_t id) const {
     return id >= 1 && static_cast<std::size_t>(id) <= clients_->fault_driver().size();
 }
 
-SteeringAnswer Steering::fault(std::int64_t id) const {
+SteeringResponse Steering::fault(std::int64_t id) const {
     if (!has_fault(id)) return no_such_fault(id);
     const auto number = static_cast<std::size_t>(id - 1);
-    return SteeringAnswer::ok(fault_row(id, clients_->fault_driver().status(number)));
+    return SteeringResponse::ok(fault_row(id, clients_->fault_driver().status(number)));
 }
 
-SteeringAnswer Steering::faults() const {
+SteeringResponse Steering::faults() const {
     Json rows = Json::array();
     for (const FaultStatus& each : clients_->faults()) {
         rows.push_back(fault_row(std::ssize(rows) + 1, each));
     }
-    return SteeringAnswer::ok(rows);
+    return SteeringResponse::ok(rows);
 }
 
 // --- Waits.
 
 Steering::Task Steering::wait(const Json& request) {
     auto made = Wait::read(request, *clients_);
-    if (!made) return answered_with(SteeringAnswer::refusal(400, made.error()));
+    if (!made) return responded_with(SteeringResponse::rejection(400, made.error()));
     std::erase_if(waits_, [](const std::weak_ptr<Wait>& each) { return each.expired(); });
     if ((*made)->needs_events()) waits_.push_back(*made);
-    return [this, parked = std::move(*made), cluster = resets_]() -> std::optional<SteeringAnswer> {
-        if (resets_ != cluster) return SteeringAnswer::refusal(409, {"the cluster was reset"});
-        return parked->poll();
-    };
+    return
+        [this, parked = std::move(*made), cluster = resets_]() -> std::optional<SteeringResponse> {
+            if (resets_ != cluster)
+                return SteeringResponse::rejection(409, {"the cluster was reset"});
+            return parked->poll();
+        };
 }
 
 void Steering::on_event(const sim::Event& event) {
@@ -194,8 +197,8 @@ bool Steering::takes_run(const sim::Event&) {
 
 // --- The clock and the scenario.
 
-SteeringAnswer Steering::clock() const {
-    return SteeringAnswer::ok(
+SteeringResponse Steering::clock() const {
+    return SteeringResponse::ok(
         {{"speed", source_.pace().speed},
          {"paused", source_.pace().is_paused},
          {"now_ns", world().simulation().now().since_origin().nanoseconds()},
@@ -209,22 +212,22 @@ SteeringAnswer Steering::clock() const {
          {"resets", resets_}});
 }
 
-SteeringAnswer Steering::set_clock(const Json& request) {
+SteeringResponse Steering::set_clock(const Json& request) {
     ClockPace pace = source_.pace();
     for (auto each = request.begin(); each != request.end(); ++each) {
-        const auto refuse = [&](std::string message) {
-            return SteeringAnswer::refusal(400, {std::move(message), each.key()});
+        const auto reject = [&](std::string message) {
+            return SteeringResponse::rejection(400, {std::move(message), each.key()});
         };
         if (each.key() == "paused") {
-            if (!each->is_boolean()) return refuse("expected true or false");
+            if (!each->is_boolean()) return reject("expected true or false");
             pace.is_paused = each->get<bool>();
         } else if (each.key() == "speed") {
             pace.speed = each->is_number() ? each->get<double>() : 0;
             if (pace.speed >= ClockPace::kSpeedMin && pace.speed <= ClockPace::kSpeedMax) continue;
-            return refuse(fmt::format("expected a number from {} to {}", ClockPace::kSpeedMin,
+            return reject(fmt::format("expected a number from {} to {}", ClockPace::kSpeedMin,
                                       ClockPace::kSpeedMax));
         } else {
-            return refuse(
+            return reject(
                 fmt::format("unknown key '{}'; the allowed keys are speed, paused", each.key()));
         }
     }
@@ -232,9 +235,9 @@ SteeringAnswer Steering::set_clock(const Json& request) {
     return clock();
 }
 
-SteeringAnswer Steering::scenario() const {
+SteeringResponse Steering::scenario() const {
     if (!clients_->recorder().has_send_lists()) {
-        return SteeringAnswer::refusal(
+        return SteeringResponse::rejection(
             409, {fmt::format("real clients have sent more than {} records; after the session, use "
                               "assize replay RUN --as-plan FILE",
                               kListedSendsOfLiveSession)});
@@ -251,9 +254,9 @@ Steering::Task Steering::reset(ResetRequest request) {
     reset_request_ = {reset_request_.wants_report || request.wants_report,
                       std::max(reset_request_.loss, request.loss)};
     source_.reset();
-    return [this, cluster = resets_]() -> std::optional<SteeringAnswer> {
+    return [this, cluster = resets_]() -> std::optional<SteeringResponse> {
         if (resets_ == cluster) return std::nullopt;
-        return SteeringAnswer{200, last_reset_};
+        return SteeringResponse{200, last_reset_};
     };
 }
 
@@ -277,13 +280,13 @@ void Steering::end() {
 void Steering::on_reset(const EndedRun& run) {
     resets_ += 1;
     reset_request_ = {};
-    const Json answer{{"folder", run.folder},
-                      {"exit_code", run.exit_code},
-                      {"headline", run.headline},
-                      {"page", run.page},
-                      {"open_connections", source_.connections_at_end()},
-                      {"verdict", Json::parse(run.verdict)}};
-    last_reset_ = SteeringAnswer::ok(answer).body;
+    const Json response{{"folder", run.folder},
+                        {"exit_code", run.exit_code},
+                        {"headline", run.headline},
+                        {"page", run.page},
+                        {"open_connections", source_.connections_at_end()},
+                        {"verdict", Json::parse(run.verdict)}};
+    last_reset_ = SteeringResponse::ok(response).body;
 }
 
 }  // namespace assize::scenarios::serve

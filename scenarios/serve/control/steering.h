@@ -19,13 +19,13 @@ class World;
 namespace assize::scenarios::serve {
 
 /// The response to a request of the HTTP API (docs/control.md).
-struct SteeringAnswer {
+struct SteeringResponse {
     int status;  // The HTTP status code.
     /// JSON text. If the status is not 200, it has the members "error" and "field".
     std::string body;
 
-    static SteeringAnswer ok(const nlohmann::ordered_json& body);
-    static SteeringAnswer refusal(int status, const FieldError& error);
+    static SteeringResponse ok(const nlohmann::ordered_json& body);
+    static SteeringResponse rejection(int status, const FieldError& error);
 };
 
 class LiveSource;
@@ -60,7 +60,7 @@ public:
     using Json = nlohmann::ordered_json;
     /// An HTTP request in progress. The task is called each time the mailbox runs its jobs, and
     /// returns std::nullopt until the response is known.
-    using Task = std::function<std::optional<SteeringAnswer>()>;
+    using Task = std::function<std::optional<SteeringResponse>()>;
 
     /// Requires: `source` outlives this object, which outlives all runs.
     explicit Steering(LiveSource& source) : source_(source) {}
@@ -72,8 +72,8 @@ public:
     Task add_fault(const Json& fault);
     Task end_fault(std::int64_t id);
     Task heal();
-    SteeringAnswer fault(std::int64_t id) const;
-    SteeringAnswer faults() const;
+    SteeringResponse fault(std::int64_t id) const;
+    SteeringResponse faults() const;
 
     // --- Other requests.
 
@@ -83,11 +83,11 @@ public:
     /// Replaces the cluster. Responds with the verdict of the old cluster when the new cluster is
     /// ready.
     Task reset(ResetRequest request);
-    SteeringAnswer clock() const;
-    SteeringAnswer set_clock(const Json& request);
+    SteeringResponse clock() const;
+    SteeringResponse set_clock(const Json& request);
     /// Returns the session so far as a plan that needs no real clients. If the status is 200, the
     /// body is TOML.
-    SteeringAnswer scenario() const;
+    SteeringResponse scenario() const;
 
     // --- The current cluster.
 
@@ -111,7 +111,7 @@ public:
     bool takes_run(const sim::Event&) override;
 
 private:
-    Task after_turn(std::function<SteeringAnswer()> answer) const;
+    Task after_turn(std::function<SteeringResponse()> response) const;
     bool has_fault(std::int64_t id) const;
 
     LiveSource& source_;

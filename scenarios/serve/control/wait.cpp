@@ -62,7 +62,7 @@ sim::Result<std::shared_ptr<Wait>, FieldError> Wait::read(const WaitJson& reques
     return wait;
 }
 
-std::optional<SteeringAnswer> Wait::poll() {
+std::optional<SteeringResponse> Wait::poll() {
     constexpr std::int64_t kPauseMinNs = 200'000;
     const std::int64_t began = clock_.elapsed_ns();
     const bool is_late = began >= timeout_.nanoseconds();
@@ -72,11 +72,11 @@ std::optional<SteeringAnswer> Wait::poll() {
     if (!unmet) {
         WaitJson body{{"now_ns", clients_.ended().since_origin().nanoseconds()}};
         if (event_) body["event"] = event_->value();
-        return SteeringAnswer::ok(body);
+        return SteeringResponse::ok(body);
     }
-    if (unmet->is_final) return SteeringAnswer::refusal(409, {unmet->why, "until"});
+    if (unmet->is_final) return SteeringResponse::rejection(409, {unmet->why, "until"});
     if (!is_late) return std::nullopt;
-    return SteeringAnswer::refusal(
+    return SteeringResponse::rejection(
         408, {fmt::format("after {}: {}", format::to_text(timeout_), unmet->why), "timeout"});
 }
 

@@ -27,7 +27,7 @@ public:
 
     /// Returns the response, or std::nullopt if the wait continues. Frequent calls skip the check
     /// of the condition, so that checking uses at most a tenth of the real time.
-    std::optional<SteeringAnswer> poll();
+    std::optional<SteeringResponse> poll();
     bool needs_events() const { return watch_.has_value(); }
     /// Requires: needs_events() is true.
     void on_event(const sim::Event& event);

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "model/facts/delay_points.h"
+#include "model/events/delay_points.h"
 #include "sim/delay_rule.h"
 
 namespace assize::scenarios::serve {

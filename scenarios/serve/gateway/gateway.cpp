@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <limits>
 
-#include "model/facts/app_process.h"
-#include "model/facts/security.h"
-#include "model/rpc/message_facts.h"
+#include "model/events/app_process.h"
+#include "model/events/security.h"
+#include "model/rpc/message_events.h"
 #include "model/rpc/tls.h"
 #include "model/zookeeper/jute.h"
 #include "scenarios/serve/recorder/missing_features.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/network/network.h"
 #include "sim/simulation.h"
 #include "sim/sync/task_group.h"
@@ -57,8 +57,8 @@ Gateway::Gateway(const World& world, sim::Process& process, std::vector<ServedLi
 }
 
 void Gateway::on_event(const sim::Event& event) {
-    if (const auto* refusal = event.as<model::RequestRefused>())
-        return note_refusal(*refusal, event.id);
+    if (const auto* rejection = event.as<model::RequestRejected>())
+        return note_rejection(*rejection, event.id);
     const auto* opened = event.as<sim::ListenerOpened>();
     const auto* closed = event.as<sim::ListenerClosed>();
     if (!opened && !closed) return;
@@ -68,13 +68,13 @@ void Gateway::on_event(const sim::Event& event) {
     if (listener != listeners_.end()) listener->listens = opened != nullptr;
 }
 
-void Gateway::note_refusal(const model::RequestRefused& refusal, sim::EventId event) {
+void Gateway::note_rejection(const model::RequestRejected& rejection, sim::EventId event) {
     const auto is_about = [&](const std::shared_ptr<Request>& request) {
         const auto& header = request->exchange.header;
-        return header && rejected_.on_refused(*header, refusal, event);
+        return header && rejected_.on_rejected(*header, rejection, event);
     };
     for (const auto& [socket, link] : links_) {
-        if (!link.last_sent || link.source != sim::Address{refusal.peer, refusal.peer_port})
+        if (!link.last_sent || link.source != sim::Address{rejection.peer, rejection.peer_port})
             continue;
         if (std::ranges::any_of(link.unanswered, is_about) || is_about(link.last_sent)) return;
     }

@@ -111,7 +111,7 @@ private:
         }
     };
 
-    void note_refusal(const model::RequestRefused& refusal, sim::EventId event);
+    void note_rejection(const model::RequestRejected& rejection, sim::EventId event);
     void open(const Input& input);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "model/metadata/topic_name.h"
 #include "model/zookeeper/jute.h"
 #include "scenarios/plan/format/fault_json.h"
@@ -281,9 +281,9 @@ void RealClients::check(checkers::CheckerSet& checked, checkers::OutsideEvidence
 }
 
 void RealClients::add_activity(checkers::OutsideEvidence& outside) const {
-    const auto promise =
-        world_->plan().app ? checkers::Promise::kPromised : checkers::Promise::kNone;
-    recorder_->activity().add_to(outside, promise, setup_->cluster.transaction_max_timeout);
+    const auto guaranteed =
+        world_->plan().app ? checkers::Guaranteed::kYes : checkers::Guaranteed::kNo;
+    recorder_->activity().add_to(outside, guaranteed, setup_->cluster.transaction_max_timeout);
     outside.clients->began = began_;
     outside.clients->ended = ended();
     outside.clients->ids = recorder_->processes().changed_ids();

@@ -36,7 +36,7 @@ bool Access::has_token(const Request& request) const {
            CRYPTO_memcmp(given.data() + kScheme.size(), token.data(), token.size()) == 0;
 }
 
-std::optional<Reply> Access::refusal_of_site(const Request& request) const {
+std::optional<Reply> Access::rejection_of_site(const Request& request) const {
     // Another site can make its host name resolve to this machine (DNS rebinding). Therefore the
     // Host header must be one of our own host names, or an IP address. Another site cannot control
     // either of these.

@@ -17,7 +17,7 @@ struct Access {
     /// Returns true if the request has the correct token. The comparison takes constant time.
     bool has_token(const Request& request) const;
     /// Returns a 403 response if a web page of another site may have made the request.
-    std::optional<Reply> refusal_of_site(const Request& request) const;
+    std::optional<Reply> rejection_of_site(const Request& request) const;
 };
 
 /// Returns 128 random bits as hexadecimal digits.

@@ -35,7 +35,7 @@ std::string outcome_of(const Json& verdict) {
 
 }  // namespace
 
-EventStream::EventStream(const Api& api, std::function<bool()> is_abandoned)
+EventStream::EventStream(const ApiSession& api, std::function<bool()> is_abandoned)
     : api_(api), is_abandoned_(std::move(is_abandoned)) {
     const auto find_position = [this] {
         resets_ = api_.steering.resets();

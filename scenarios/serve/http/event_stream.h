@@ -16,7 +16,7 @@ class EventStream {
 public:
     /// Blocks until the current position in the timeline is known. The reader receives all events
     /// after that position.
-    EventStream(const Api& api, std::function<bool()> is_abandoned);
+    EventStream(const ApiSession& api, std::function<bool()> is_abandoned);
 
     /// Waits for the next events or the next keep-alive message. Returns std::nullopt when the
     /// session has ended or the reader has disconnected.
@@ -26,7 +26,7 @@ private:
     /// Waits up to half a second for events. Returns an empty string if there were no events.
     std::string collect();
 
-    const Api& api_;
+    const ApiSession& api_;
     std::function<bool()> is_abandoned_;
     bool has_ended_ = false;
     std::int64_t resets_ = 0;

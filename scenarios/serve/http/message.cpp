@@ -12,7 +12,7 @@ namespace assize::scenarios::http {
 Reply error_reply(int status, std::string_view text, std::string_view field) {
     FieldError error{std::string(text)};
     if (!field.empty()) error.field = field;
-    return {serve::SteeringAnswer::refusal(status, error).body, status};
+    return {serve::SteeringResponse::rejection(status, error).body, status};
 }
 
 sim::Result<Json, Reply> parse_body(std::string_view body) {
@@ -21,7 +21,7 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
     // The path to the value that is being parsed, for error messages. It has one key for each
     // nesting level. An array has an empty string as its key.
     std::vector<std::string> keys;
-    const auto refusal = [&](std::string_view text) {
+    const auto rejection = [&](std::string_view text) {
         std::erase(keys, "");
         return sim::Failure(error_reply(400, text, fmt::to_string(fmt::join(keys, "."))));
     };
@@ -37,17 +37,17 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
         Json value = Json::parse(body, follow);
         if (!is_too_deep && value.is_object()) return value;
         if (!is_too_deep)
-            return refusal(fmt::format("expected a JSON object, not this {}", value.type_name()));
+            return rejection(fmt::format("expected a JSON object, not this {}", value.type_name()));
     } catch (const Json::exception& error) {
         constexpr std::size_t kShownBytesMax = 300;
         // The message starts with a prefix such as "[json.exception.parse_error.101] ", which is
         // removed below.
         const std::string_view what = error.what();
         if (!is_too_deep)
-            return refusal(
+            return rejection(
                 fmt::format("no JSON: {}", what.substr(what.find(' ') + 1, kShownBytesMax)));
     }
-    return refusal(fmt::format("expected at most {} levels of objects and arrays", kDepthMax));
+    return rejection(fmt::format("expected at most {} levels of objects and arrays", kDepthMax));
 }
 
 }  // namespace assize::scenarios::http

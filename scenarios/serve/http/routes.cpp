@@ -65,8 +65,8 @@ Json operation_of(const Route& route) {
 
 using serve::Steering;
 
-Reply reply_of(serve::SteeringAnswer answer) {
-    return {std::move(answer.body), answer.status};
+Reply reply_of(serve::SteeringResponse response) {
+    return {std::move(response.body), response.status};
 }
 
 Reply reply_of(std::string body) {
@@ -94,20 +94,20 @@ Reply reading(const Call& call, Read read, Present present) {
 
 template <class Read>
 Reply reading(const Call& call, Read read) {
-    return reading(call, read, [](auto answer) { return reply_of(std::move(answer)); });
+    return reading(call, read, [](auto response) { return reply_of(std::move(response)); });
 }
 
 /// Starts a task on the simulation thread, and waits for the task's response.
 Reply steering(const Call& call, const std::function<Steering::Task(Steering&)>& start) {
-    std::optional<serve::SteeringAnswer> answer;
+    std::optional<serve::SteeringResponse> response;
     auto job = [&, task = Steering::Task()]() mutable {
         if (!task) task = start(call.api.steering);
-        answer = task();
-        return answer.has_value();
+        response = task();
+        return response.has_value();
     };
     if (!call.api.mailbox.run(std::move(job), call.request.is_abandoned))
         return dropped_reply(call);
-    return reply_of(std::move(*answer));
+    return reply_of(std::move(*response));
 }
 
 std::int64_t id_in(const Call& call) {
@@ -346,8 +346,8 @@ std::span<const Route> all_routes() {
     return kRoutes;
 }
 
-std::optional<Reply> refusal_of(const Request& request, const Access& access) {
-    if (auto refusal = access.refusal_of_site(request)) return refusal;
+std::optional<Reply> rejection_of(const Request& request, const Access& access) {
+    if (auto rejection = access.rejection_of_site(request)) return rejection;
     const Route* const route = route_of(request);
     if ((!route || route->needs_token) && !access.has_token(request))
         return error_reply(401, "expected 'Bearer ' and the token of this session",
@@ -361,7 +361,7 @@ std::optional<Reply> refusal_of(const Request& request, const Access& access) {
     return error_reply(405, fmt::format("expected the method {}", fmt::join(methods, " or ")));
 }
 
-Reply answer(const Request& request, const Api& api) {
+Reply respond(const Request& request, const ApiSession& api) {
     const Route& route = *route_of(request);
     auto parameters = parameters_of(request, route);
     if (!parameters) return parameters.error();

@@ -19,7 +19,7 @@ class Steering;
 namespace assize::scenarios::http {
 
 /// The session that the routes operate on. Only mailbox jobs may use `steering` and `report`.
-struct Api {
+struct ApiSession {
     serve::Mailbox& mailbox;
     serve::Steering& steering;
     serve::LiveReport& report;
@@ -27,7 +27,7 @@ struct Api {
 
 /// A request that has been validated against its route.
 struct Call {
-    const Api& api;
+    const ApiSession& api;
     const Request& request;
     /// The path and query parameters, converted to the types that the route declares.
     Json parameters;
@@ -69,11 +69,11 @@ std::span<const Route> all_routes();
 
 /// Returns an error response if the request is not allowed or matches no route. Does not read the
 /// body of the request.
-std::optional<Reply> refusal_of(const Request& request, const Access& access);
+std::optional<Reply> rejection_of(const Request& request, const Access& access);
 
 /// Calls the handler of the route and returns its response. Returns a 400 response if the request
 /// is invalid.
-/// Requires: refusal_of() returned std::nullopt for the request.
-Reply answer(const Request& request, const Api& api);
+/// Requires: rejection_of() returned std::nullopt for the request.
+Reply respond(const Request& request, const ApiSession& api);
 
 }  // namespace assize::scenarios::http

@@ -260,7 +260,7 @@ std::size_t visitors_allowed() {
 /// The parts of cpp-httplib that read a request and write a response.
 class HttpProtocol final : private httplib::Server {
 public:
-    HttpProtocol(const Access& access, const Api& api) : access_(access), api_(api) {
+    HttpProtocol(const Access& access, const ApiSession& api) : access_(access), api_(api) {
         // Set a dummy server socket, because cpp-httplib does not send streamed responses without
         // one.
         svr_sock_ = 0;
@@ -275,7 +275,7 @@ public:
         });
         Post(".*", [this](const httplib::Request& in, httplib::Response& out) {
             current_visitor->is_at_end_of_request = true;
-            fill_response(out, answer(request_of(in), api_));
+            fill_response(out, respond(request_of(in), api_));
         });
         set_error_handler(Handler([](const httplib::Request&, httplib::Response& out) {
             if (!out.body.empty()) return;
@@ -322,22 +322,22 @@ private:
         const Request request = request_of(in);
         const auto length =
             std::strtoull(in.get_header_value("Content-Length").c_str(), nullptr, 10);
-        std::optional<Reply> refusal = refusal_of(request, access_);
-        if (!refusal && length > kBodyBytesMax) refusal = too_large_reply();
+        std::optional<Reply> rejection = rejection_of(request, access_);
+        if (!rejection && length > kBodyBytesMax) rejection = too_large_reply();
         if (access_.has_token(request)) current_visitor->has_shown_token = true;
-        if (!refusal && request.method == "POST") return HandlerResponse::Unhandled;
+        if (!rejection && request.method == "POST") return HandlerResponse::Unhandled;
         current_visitor->is_at_end_of_request = length == 0 && !in.has_header("Transfer-Encoding");
-        fill_response(out, refusal ? std::move(*refusal) : answer(request, api_));
+        fill_response(out, rejection ? std::move(*rejection) : respond(request, api_));
         return HandlerResponse::Handled;
     }
 
     const Access& access_;
-    const Api& api_;
+    const ApiSession& api_;
 };
 
 class Server::Threads {
 public:
-    Threads(os::ListeningPort port, Access access, Api api)
+    Threads(os::ListeningPort port, Access access, ApiSession api)
         : port_(std::move(port)), access_(std::move(access)), api_(std::move(api)) {
         // Block all signals while the thread starts, because a new thread inherits the signal mask.
         sigset_t all;
@@ -395,7 +395,7 @@ private:
 
     os::ListeningPort port_;
     const Access access_;
-    const Api api_;
+    const ApiSession api_;
     HttpProtocol protocol_{access_, api_};
     const os::Stopwatch clock_;
     const std::size_t visitors_max_ = visitors_allowed();
@@ -404,7 +404,7 @@ private:
     std::thread acceptor_;
 };
 
-Server::Server(os::ListeningPort port, Access access, Api api) {
+Server::Server(os::ListeningPort port, Access access, ApiSession api) {
     // Restore the SIGPIPE handler afterwards. The library disables SIGPIPE for the whole process,
     // and the user's command would inherit that setting.
     struct sigaction before = {};

@@ -16,7 +16,7 @@ namespace assize::scenarios::http {
 class Server {
 public:
     /// Requires: the objects in `api` outlive the server.
-    Server(os::ListeningPort port, Access access, Api api);
+    Server(os::ListeningPort port, Access access, ApiSession api);
     /// Closes the mailbox and all connections. Does not wait for any client.
     ~Server();
 

@@ -8,7 +8,7 @@
 
 #include "checkers/core/property_table.h"
 #include "model/config/words.h"
-#include "model/facts.h"
+#include "model/events.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/message.h"
 #include "model/wire/messages/add_offsets_to_txn.h"
@@ -26,7 +26,7 @@
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/target/recovery_check.h"
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::serve {
@@ -200,12 +200,12 @@ void ClientActivity::on_response(const ActivityNote& note, const wire::RequestHe
     TransactionAccount* account = error ? transactions_of(note) : nullptr;
     if (!account) return;
     if (is_final_error(*error)) {
-        if (note.commits) return account->on_commit_refused(*note.commits, moment(now));
-        return account->on_final_answer(moment(now));
+        if (note.commits) return account->on_commit_rejected(*note.commits, moment(now));
+        return account->on_final_response(moment(now));
     }
     if (is_error(*error) || header.api_key == wire::ApiKey::kAddOffsetsToTxn) return;
     if (header.api_key == wire::ApiKey::kInitProducerId) return account->on_initialized();
-    account->on_final_answer(moment(now));
+    account->on_final_response(moment(now));
     if (note.commits) progress_.on_progress(now, note.origin.copy);
 }
 
@@ -234,7 +234,7 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
         return reading_.on_transactional_write(origin.copy, batch.partition, now);
     }
     if (is_final_error(batch.error)) {
-        if (account) account->on_final_answer(moment(now));
+        if (account) account->on_final_response(moment(now));
         return;
     }
     Producer& producer = producers_[{origin.copy, origin.client}];
@@ -266,7 +266,7 @@ void ClientActivity::on_event(const sim::Event& event) {
         progress_.on_fault_ended(ended->fault, now);
     } else if (event.as<sim::ProcessDied>()) {
         const std::string name(trace_.name(event.emitter->process));
-        if (!is_name_of_copy(name) || name.size() > name_of_copy(kAppCopiesMost).size()) return;
+        if (!is_name_of_copy(name) || name.size() > name_of_copy(kMaxAppCopies).size()) return;
         const std::int32_t copy = std::stoi(name.substr(kAppTarget.size() + 1));
         progress_.on_copy_ended(copy);
         reading_.on_copy_ended(copy);
@@ -366,7 +366,7 @@ checkers::ClientsSummary ClientActivity::summary() const {
     return clients;
 }
 
-void ClientActivity::add_to(checkers::OutsideEvidence& outside, checkers::Promise of_progress,
+void ClientActivity::add_to(checkers::OutsideEvidence& outside, checkers::Guaranteed of_progress,
                             sim::Duration transaction_timeout_max) const {
     outside.clients = summary();
     const checkers::Findings& progress =

@@ -89,7 +89,7 @@ public:
         return reading_.groups_of(origin);
     }
     /// Adds the summary of the clients, the findings of app.progress, and the related advice.
-    void add_to(checkers::OutsideEvidence& outside, checkers::Promise of_progress,
+    void add_to(checkers::OutsideEvidence& outside, checkers::Guaranteed of_progress,
                 sim::Duration transaction_timeout_max) const;
 
 private:

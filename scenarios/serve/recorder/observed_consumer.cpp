@@ -7,7 +7,7 @@
 
 #include "model/client/consumer/completed_fetch.h"
 #include "scenarios/run/target/external_clients.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 
 namespace assize::scenarios::serve {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/facts/client.h"
-#include "model/facts/transaction_client.h"
+#include "model/events/client.h"
+#include "model/events/transaction_client.h"
 #include "model/wire/record_batch.h"
 #include "model/wire/record_batch_builder.h"
 #include "sim/host.h"
@@ -14,11 +14,11 @@
 
 namespace assize::scenarios::serve {
 
-template <class Fact>
-void ObservedTransactions::emit(const Fact& fact, std::int64_t epoch) const {
+template <class Payload>
+void ObservedTransactions::emit(const Payload& event, std::int64_t epoch) const {
     const sim::NameId name = incarnation_.process().simulation().trace().intern(id_);
-    incarnation_.emit(fact, {.changed = sim::Changed::kYes,
-                             .subjects = {{"transaction", name, epoch, epoch + 1}}});
+    incarnation_.emit(event, {.changed = sim::Changed::kYes,
+                              .subjects = {{"transaction", name, epoch, epoch + 1}}});
 }
 
 std::int64_t ObservedTransactions::join(const model::wire::ProducerStamp& stamp) {
@@ -107,11 +107,11 @@ ObservedProducer::ObservedProducer(sim::Incarnation incarnation, checkers::Produ
       list_(list),
       value_(setup_.name + "/") {}
 
-template <class Fact>
-void ObservedProducer::emit(const Fact& fact, const ObservedBatch& batch) const {
+template <class Payload>
+void ObservedProducer::emit(const Payload& event, const ObservedBatch& batch) const {
     std::vector<sim::Subject> runs;
     for (const auto& run : batch.sends.runs()) runs.push_back({"send", name_, run.begin, run.end});
-    incarnation_.emit(fact, {.changed = sim::Changed::kYes, .subjects = runs});
+    incarnation_.emit(event, {.changed = sim::Changed::kYes, .subjects = runs});
 }
 
 template <class Wanted, class Visit>
@@ -120,7 +120,7 @@ void ObservedProducer::for_each_run(const ObservedBatch& batch, Wanted is_wanted
         for (std::int64_t begin = all.begin, end = 0; begin < all.end; begin = end) {
             end = begin + 1;
             if (!is_wanted(begin)) continue;
-            const std::int64_t limit = std::min(all.end, begin + sim::EventRun::kEventsMost);
+            const std::int64_t limit = std::min(all.end, begin + sim::EventRun::kMaxEvents);
             while (end < limit && is_wanted(end)) ++end;
             const std::size_t index = all.index + static_cast<std::size_t>(begin - all.begin);
             visit(SendRuns::Run{index, begin, end});
@@ -145,19 +145,19 @@ const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& part
         batch, [&](std::int64_t number) { return !is_invoked_[static_cast<std::size_t>(number)]; },
         [&](SendRuns::Run run) { invoke(run, batch, view, records); });
     const std::string name = to_string(partition);
-    model::ProducerBatchSent fact{.partition = name,
-                                  .batch = batch.number,
-                                  .broker = broker,
-                                  .records = view.record_count(),
-                                  .crc = view.crc(),
-                                  .attempt = ++batch.attempts,
-                                  .acks = acks()};
+    model::ProducerBatchSent event{.partition = name,
+                                   .batch = batch.number,
+                                   .broker = broker,
+                                   .records = view.record_count(),
+                                   .crc = view.crc(),
+                                   .attempt = ++batch.attempts,
+                                   .acks = acks()};
     if (const auto stamp = view.producer(); stamp && stamp->base_sequence) {
-        fact.producer_id = stamp->id.value();
-        fact.producer_epoch = stamp->epoch.value();
-        fact.base_sequence = stamp->base_sequence->value();
+        event.producer_id = stamp->id.value();
+        event.producer_epoch = stamp->epoch.value();
+        event.base_sequence = stamp->base_sequence->value();
     }
-    emit(fact, batch);
+    emit(event, batch);
     return batch;
 }
 
@@ -220,16 +220,16 @@ void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
         while (first + count < end && traits_of(first + count) == traits_of(first)) ++count;
         const std::int64_t number = batch.sends[first];
         const auto keys = part_of(records.keys, first, count);
-        const model::SendInvoked fact{.send = number,
-                                      .topic = batch.partition.topic,
-                                      .partition = batch.partition.partition,
-                                      .key = keys.empty() ? std::nullopt : keys.front(),
-                                      .value = value_of(number),
-                                      .acks = acks(),
-                                      .transaction = transaction,
-                                      .is_tombstone = traits_of(first).first,
-                                      .buffered_ms = traits_of(first).second};
-        incarnation_.emit_run(fact, {sim::Changed::kYes, {subject_of(number)}},
+        const model::SendInvoked event{.send = number,
+                                       .topic = batch.partition.topic,
+                                       .partition = batch.partition.partition,
+                                       .key = keys.empty() ? std::nullopt : keys.front(),
+                                       .value = value_of(number),
+                                       .acks = acks(),
+                                       .transaction = transaction,
+                                       .is_tombstone = traits_of(first).first,
+                                       .buffered_ms = traits_of(first).second};
+        incarnation_.emit_run(event, {sim::Changed::kYes, {subject_of(number)}},
                               static_cast<std::int64_t>(count), keys);
     }
 }
@@ -254,15 +254,15 @@ void ObservedProducer::acknowledge(SendRuns::Run run, const std::string& partiti
     std::fill(has_ended_.begin() + run.begin, has_ended_.begin() + run.end, true);
     acknowledged_ += run.end - run.begin;
     errors_.erase(errors_.lower_bound(run.begin), errors_.lower_bound(run.end));
-    model::SendEnded fact{run.begin, value_of(run.begin), model::SendOutcome::kOk,
-                          partition, std::nullopt,        ""};
+    model::SendEnded event{run.begin, value_of(run.begin), model::SendOutcome::kOk,
+                           partition, std::nullopt,        ""};
     std::vector<sim::Subject> subjects = {subject_of(run.begin)};
     if (base) {
-        fact.offset = base->value() + static_cast<std::int64_t>(run.index);
+        event.offset = base->value() + static_cast<std::int64_t>(run.index);
         const sim::NameId place = incarnation_.process().simulation().trace().intern(partition);
-        subjects.push_back({"records", place, *fact.offset, *fact.offset + 1});
+        subjects.push_back({"records", place, *event.offset, *event.offset + 1});
     }
-    incarnation_.emit_run(fact, {sim::Changed::kYes, subjects}, run.end - run.begin);
+    incarnation_.emit_run(event, {sim::Changed::kYes, subjects}, run.end - run.begin);
 }
 
 void ObservedProducer::on_failed(const ObservedBatch& batch, std::string_view error) {

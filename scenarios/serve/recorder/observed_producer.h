@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checkers/core/run_config.h"
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "model/wire/record_batch_view.h"
 #include "scenarios/serve/recorder/buffer_times.h"
 #include "scenarios/serve/recorder/record_names.h"
@@ -75,8 +75,8 @@ private:
         std::map<std::int64_t, const ObservedBatch*> abandoned = {};
     };
     Open* transaction_of(const ObservedBatch& batch);
-    template <class Fact>
-    void emit(const Fact& fact, std::int64_t epoch) const;
+    template <class Payload>
+    void emit(const Payload& event, std::int64_t epoch) const;
 
     sim::Incarnation incarnation_;
     std::string id_;
@@ -166,8 +166,8 @@ private:
     sim::Subject subject_of(std::int64_t number) const {
         return {"send", name_, number, number + 1};
     }
-    template <class Fact>
-    void emit(const Fact& fact, const ObservedBatch& batch) const;
+    template <class Payload>
+    void emit(const Payload& event, const ObservedBatch& batch) const;
     /// Returns the record value that events show for a send. The view is valid until the next call.
     std::string_view value_of(std::int64_t number);
     std::int8_t acks() const { return static_cast<std::int8_t>(setup_.acks); }

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "checkers/core/witness.h"
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::scenarios::serve {
 
@@ -92,13 +92,13 @@ ReadingAccount::Group* ReadingAccount::real_group(std::string_view name) {
 void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) {
     const Moment now{event.at, event.id};
     Group* group = nullptr;
-    const auto of_real = [&](const auto* fact) {
-        return fact && (group = real_group(fact->group)) ? fact : nullptr;
+    const auto of_real = [&](const auto* payload) {
+        return payload && (group = real_group(payload->group)) ? payload : nullptr;
     };
     if (const auto* changed = of_real(event.as<model::GroupStateChanged>())) {
         checkers::RealGroup& summary = group->summary;
         summary.members = changed->members;
-        summary.members_most = std::max(summary.members_most, summary.members);
+        summary.max_members = std::max(summary.max_members, summary.members);
         summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
     } else if (const auto* left = of_real(event.as<model::GroupMemberRemoved>())) {
         group->members.erase(std::string(left->member));
@@ -107,7 +107,7 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         // Decide whether the group's own consumers made the commit. A commit without a member id
         // normally comes from an admin tool. But if the group has never had a member, its consumers
         // use manual assignment, and their commits have no member id either.
-        const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
+        const bool is_own = commit->member.empty() ? group->summary.max_members == 0 &&
                                                          !readers_of(*group, partition).empty()
                                                    : group->members.contains(commit->member);
         on_commit(*group, partition, commit->offset,
@@ -253,7 +253,7 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const monitor::ClusterStatus
         Group* group = real_group(status.name);
         if (!group) continue;
         group->summary.members = std::ssize(status.members);
-        group->summary.members_most = std::max(group->summary.members_most, group->summary.members);
+        group->summary.max_members = std::max(group->summary.max_members, group->summary.members);
         group->summary.lag = 0;
         for (const monitor::GroupOffset& each : status.offsets) {
             group->summary.lag += std::max<std::int64_t>(0, each.lag.value_or(0));
@@ -393,7 +393,7 @@ std::vector<checkers::RealGroup> ReadingAccount::groups() const {
     std::vector<checkers::RealGroup> all;
     for (const auto& [name, group] : groups_) {
         const checkers::RealGroup& summary = group.summary;
-        if (summary.members_most > 0 || !summary.committed.empty()) all.push_back(summary);
+        if (summary.max_members > 0 || !summary.committed.empty()) all.push_back(summary);
     }
     return all;
 }

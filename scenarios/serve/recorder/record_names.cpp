@@ -107,11 +107,11 @@ ObservedBatch& RecordNames::add(ObservedBatch batch, std::uint32_t crc) {
     return stored;
 }
 
-void RecordNames::on_appended(const std::string& partition, const model::BatchAppended& fact) {
-    const ObservedBatch* batch = find(partition, fact.sent_crc.value_or(fact.crc));
+void RecordNames::on_appended(const std::string& partition, const model::BatchAppended& event) {
+    const ObservedBatch* batch = find(partition, event.sent_crc.value_or(event.crc));
     if (!batch) return;
-    const std::size_t topic = topics_.emplace(fact.topic_id, topics_.size()).first->second;
-    partitions_[partition].add({batch, fact.base, fact.leader_epoch, topic, copies_++});
+    const std::size_t topic = topics_.emplace(event.topic_id, topics_.size()).first->second;
+    partitions_[partition].add({batch, event.base, event.leader_epoch, topic, copies_++});
 }
 
 const RecordNames::Copy& RecordNames::Partition::add(const Copy& copy) {

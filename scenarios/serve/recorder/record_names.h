@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts/log.h"
+#include "model/events/log.h"
 #include "model/types.h"
 #include "model/wire/record.h"
 #include "model/wire/record_batch_view.h"
@@ -96,7 +96,7 @@ public:
     ObservedBatch* find(const std::string& partition, std::uint32_t crc);
     /// Stores a batch. The returned reference stays valid when more batches are added.
     ObservedBatch& add(ObservedBatch batch, std::uint32_t crc);
-    void on_appended(const std::string& partition, const model::BatchAppended& fact);
+    void on_appended(const std::string& partition, const model::BatchAppended& event);
     /// Real nodes do not report their appends. After this call, a batch is located by its
     /// acknowledgement, or else by the first read of one of its records.
     void infer_appends() { infers_appends_ = true; }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/message.h"
 #include "model/wire/messages/api_versions.h"
@@ -230,7 +230,7 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
             exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
         activity_.on_fetched(exchange.note, ranges, simulation_.now());
         for (const FetchedRange& each : ranges) {
-            if (each.has_failed) note(Told::kFetchFailed, exchange, each.partition, each.from);
+            if (each.has_failed) note(Reported::kFetchFailed, exchange, each.partition, each.from);
         }
     } else if (exchange.transactions) {
         const auto response = wire::decode<wire::EndTxnResponse>(reader, asked.api_version);
@@ -245,7 +245,7 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
 
 /// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.
 void Recorder::on_lookup(const Exchange& exchange, wire::Reader body) {
-    const auto note_all = [&](const auto& response, Told kind, auto value) {
+    const auto note_all = [&](const auto& response, Reported kind, auto value) {
         if (!response) return;
         for (const auto& topic : response->topics) {
             const std::string name = std::optional<std::string>(topic.name).value_or("");
@@ -259,19 +259,19 @@ void Recorder::on_lookup(const Exchange& exchange, wire::Reader body) {
     };
     const std::int16_t version = exchange.header->api_version;
     if (exchange.header->api_key == wire::ApiKey::kMetadata) {
-        note_all(wire::decode<wire::MetadataResponse>(body, version), Told::kLeader,
+        note_all(wire::decode<wire::MetadataResponse>(body, version), Reported::kLeader,
                  &wire::MetadataResponse::Topic::Partition::leader_id);
     } else if (exchange.header->api_key == wire::ApiKey::kListOffsets) {
-        note_all(wire::decode<wire::ListOffsetsResponse>(body, version), Told::kOffset,
+        note_all(wire::decode<wire::ListOffsetsResponse>(body, version), Reported::kOffset,
                  &wire::ListOffsetsResponse::Topic::Partition::offset);
     }
 }
 
-void Recorder::note(Told kind, const Exchange& exchange, std::string partition,
+void Recorder::note(Reported kind, const Exchange& exchange, std::string partition,
                     std::int64_t value) {
     if (!protocol_) return;
-    protocol_->on_told(kind, exchange.client.process().name(), std::move(partition),
-                       {value, {simulation_.now(), sim::EventId(trace_.size())}});
+    protocol_->on_reported(kind, exchange.client.process().name(), std::move(partition),
+                           {value, {simulation_.now(), sim::EventId(trace_.size())}});
 }
 
 void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse& response) {

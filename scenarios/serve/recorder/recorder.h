@@ -15,7 +15,7 @@
 #include "checkers/app/protocol_history.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/produce.h"
-#include "scenarios/plan/gateway_facts.h"
+#include "scenarios/plan/gateway_events.h"
 #include "scenarios/serve/recorder/client_activity.h"
 #include "scenarios/serve/recorder/client_processes.h"
 #include "scenarios/serve/recorder/observed_consumer.h"
@@ -98,8 +98,8 @@ private:
     void on_fetch(Exchange& exchange, model::wire::Reader& body);
     void on_end_txn(Exchange& exchange, model::wire::Reader& body);
     void on_lookup(const Exchange& exchange, model::wire::Reader body);
-    using Told = checkers::app::ProtocolHistory::Told;
-    void note(Told kind, const Exchange& exchange, std::string partition, std::int64_t value);
+    using Reported = checkers::app::ProtocolHistory::Reported;
+    void note(Reported kind, const Exchange& exchange, std::string partition, std::int64_t value);
 
     sim::Trace& trace_;
     checkers::RunConfig& setup_;

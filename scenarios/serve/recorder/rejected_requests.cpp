@@ -11,16 +11,16 @@
 
 namespace assize::scenarios::serve {
 
-bool RejectedRequests::on_refused(const model::wire::RequestHeader& header,
-                                  const model::RequestRefused& refusal, sim::EventId event) {
-    using enum model::RefusalReason;
+bool RejectedRequests::on_rejected(const model::wire::RequestHeader& header,
+                                   const model::RequestRejected& rejection, sim::EventId event) {
+    using enum model::RejectionReason;
     const auto key = static_cast<std::int16_t>(header.api_key);
     const bool is_unsupported =
-        refusal.reason == kUnsupportedApi || refusal.reason == kUnsupportedVersion;
-    if (!is_unsupported || refusal.api_key != key || refusal.api_version != header.api_version)
+        rejection.reason == kUnsupportedApi || rejection.reason == kUnsupportedVersion;
+    if (!is_unsupported || rejection.api_key != key || rejection.api_version != header.api_version)
         return false;
     add(header, {fmt::format("the brokers do not support that {}",
-                             refusal.reason == kUnsupportedVersion ? "version" : "API"),
+                             rejection.reason == kUnsupportedVersion ? "version" : "API"),
                  event});
     return true;
 }
@@ -63,22 +63,23 @@ std::vector<std::string> RejectedRequests::in_words() const {
 }
 
 checkers::Findings RejectedRequests::findings() const {
-    checkers::Findings found{
-        .property = checkers::Property::kClientUnderstood,
-        .was_tested = true,
-        .guarantee = checkers::promised("a client whose requests are rejected cannot be checked")};
+    checkers::Findings found{.property = checkers::Property::kClientUnderstood,
+                             .was_tested = true,
+                             .guarantee = checkers::guaranteed(
+                                 "a client whose requests are rejected cannot be checked")};
     if (rejections_.empty()) return found;
     const Rejection* earliest = &rejections_.begin()->second;
     for (const auto& [kind, rejection] : rejections_) {
         found.exposure["rejected"] += rejection.times;
         if (rejection.first < earliest->first) earliest = &rejection;
     }
-    checkers::PropertyVerdict told;
-    told.summary = earliest->sentence;
-    told.expected = "the brokers support each request of a real client";
-    told.observed = fmt::format("{}", fmt::join(in_words(), "; "));
-    told.witness = {{earliest->first, "the first rejected request"}};
-    found.doubts = {checkers::app::client_error(told, *found.guarantee, std::ssize(rejections_))};
+    checkers::PropertyVerdict description;
+    description.summary = earliest->sentence;
+    description.expected = "the brokers support each request of a real client";
+    description.observed = fmt::format("{}", fmt::join(in_words(), "; "));
+    description.witness = {{earliest->first, "the first rejected request"}};
+    found.doubts = {
+        checkers::app::client_error(description, *found.guarantee, std::ssize(rejections_))};
     return found;
 }
 

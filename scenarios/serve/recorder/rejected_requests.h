@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checkers/properties/property.h"
-#include "model/facts/rpc.h"
+#include "model/events/rpc.h"
 #include "model/wire/frame.h"
 #include "sim/trace.h"
 
@@ -23,8 +23,8 @@ public:
     /// Records the rejection and returns true, if the broker rejected the API and version in
     /// `header` as unsupported. Otherwise returns false. The broker may have seen another API or
     /// version if a fault has corrupted the request.
-    bool on_refused(const model::wire::RequestHeader& header, const model::RequestRefused& refusal,
-                    sim::EventId event);
+    bool on_rejected(const model::wire::RequestHeader& header,
+                     const model::RequestRejected& rejection, sim::EventId event);
     /// Records a request that needs a feature of Kafka 3.9 that the model does not have. The broker
     /// responds with an error, so on_response() does not forget this rejection.
     void on_missing_feature(const model::wire::RequestHeader& header, const std::string& feature,

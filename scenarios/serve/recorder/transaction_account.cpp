@@ -31,29 +31,29 @@ void TransactionAccount::on_acknowledged(std::int64_t records, Moment now) {
     last_->advanced = now;
 }
 
-void TransactionAccount::answer(Transaction& transaction, Moment now) {
-    if (std::exchange(transaction.is_answered, true) || transaction.outcome != kTimedOut) return;
+void TransactionAccount::respond(Transaction& transaction, Moment now) {
+    if (std::exchange(transaction.has_response, true) || transaction.outcome != kTimedOut) return;
     needed_ = std::max(needed_, now.at - transaction.began.at);
 }
 
-void TransactionAccount::on_final_answer(Moment now) {
-    if (last_) answer(*last_, now);
+void TransactionAccount::on_final_response(Moment now) {
+    if (last_) respond(*last_, now);
 }
 
 void TransactionAccount::on_initialized() {
-    if (last_) last_->is_answered = true;
+    if (last_) last_->has_response = true;
 }
 
-void TransactionAccount::on_commit_refused(std::int64_t epoch, Moment now) {
+void TransactionAccount::on_commit_rejected(std::int64_t epoch, Moment now) {
     for (std::optional<Transaction>* each : {&last_, &previous_}) {
         if (!*each || (*each)->epoch != epoch) continue;
-        (*each)->is_refused = true;
-        return answer(**each, now);
+        (*each)->is_rejected = true;
+        return respond(**each, now);
     }
 }
 
 std::optional<UnfinishedWork> TransactionAccount::unfinished(const std::string& id) const {
-    if (!last_ || last_->is_answered || last_->outcome == kReplaced) return std::nullopt;
+    if (!last_ || last_->has_response || last_->outcome == kReplaced) return std::nullopt;
     const std::string_view what = is_open() ? "left its transaction open"
                                   : last_->outcome == kTimedOut
                                       ? "let its transaction time out, and began no other"
@@ -73,7 +73,7 @@ void TransactionAccount::count(const Transaction& transaction,
         total = {total.transactions + 1, total.records + transaction.records};
     };
     add_to(transaction.outcome);
-    if (transaction.is_refused) add_to("commit_refused");
+    if (transaction.is_rejected) add_to("commit_refused");
 }
 
 checkers::RealTransactions TransactionAccount::summary(const std::string& id) const {

@@ -7,7 +7,7 @@
 
 #include "checkers/core/advice.h"
 #include "checkers/core/clients_summary.h"
-#include "model/facts/transaction.h"
+#include "model/events/transaction.h"
 #include "scenarios/serve/recorder/progress_types.h"
 
 namespace assize::scenarios::serve {
@@ -22,8 +22,8 @@ public:
     void on_acknowledged(std::int64_t records, Moment now);
     /// Called for a response that ends the client's transaction, or that forbids the client to
     /// continue the transaction.
-    void on_final_answer(Moment now);
-    void on_commit_refused(std::int64_t epoch, Moment now);
+    void on_final_response(Moment now);
+    void on_commit_rejected(std::int64_t epoch, Moment now);
     /// Called when the producer has received a new epoch, which ends all earlier transactions.
     void on_initialized();
 
@@ -53,11 +53,11 @@ private:
         /// True once the transaction is complete. Before that, the outcome is not final, because a
         /// new coordinator may decide it again.
         bool is_complete = false;
-        bool is_answered = false;
-        bool is_refused = false;
+        bool has_response = false;
+        bool is_rejected = false;
     };
     static void count(const Transaction& transaction, checkers::RealTransactions& summary);
-    void answer(Transaction& transaction, Moment now);
+    void respond(Transaction& transaction, Moment now);
 
     RequestOrigin origin_;
     std::optional<Transaction> last_;

@@ -20,20 +20,20 @@ std::string LiveReport::verdict(Freshness freshness) {
 
     const RunResult figures = run_->figures();
     const std::int64_t records = figures.stats.records_acked + figures.stats.records_delivered;
-    if (is_exact || (records <= kRecentRecordsMost && began >= last_.search_due_ns)) {
+    if (is_exact || (records <= kMaxRecentRecords && began >= last_.search_due_ns)) {
         last_.searched = run_->decide(nullptr);
         last_.searched_at_ns = figures.stats.virtual_time.nanoseconds();
         last_.search_due_ns = pause_until();
-        answer(figures, *last_.searched);
+        respond(figures, *last_.searched);
     } else {
         const checkers::Verdict none{};
-        answer(figures, run_->decide(last_.searched ? &last_.searched->verdict : &none));
+        respond(figures, run_->decide(last_.searched ? &last_.searched->verdict : &none));
     }
     last_.due_ns = pause_until();
     return last_.json;
 }
 
-void LiveReport::answer(RunResult figures, const checkers::VerdictSoFar& so_far) {
+void LiveReport::respond(RunResult figures, const checkers::VerdictSoFar& so_far) {
     if (auto ids = reports::story_of(so_far.verdict); ids != last_.story_ids) {
         run_->lend_trace_file([&](const std::filesystem::path& file) {
             last_.story = reports::read_story(ids, file, *timeline_);

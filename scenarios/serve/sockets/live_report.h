@@ -35,7 +35,7 @@ public:
     /// Once more records than this have been acknowledged and delivered, Freshness::kRecent no
     /// longer recomputes the whole verdict, because that would block the simulation for too long.
     /// It then updates only the results for lost records and invariants.
-    static constexpr std::int64_t kRecentRecordsMost = 100'000;
+    static constexpr std::int64_t kMaxRecentRecords = 100'000;
 
     explicit LiveReport(Summarize summarize) : summarize_(std::move(summarize)) {}
     LiveReport(const LiveReport&) = delete;
@@ -56,7 +56,7 @@ public:
     }
 
 private:
-    struct LastAnswer {
+    struct LastResponse {
         std::string json = {};
         std::int64_t due_ns = 0;  // Real time, measured by `stopwatch_`.
         std::vector<std::uint64_t> story_ids = {};
@@ -68,14 +68,14 @@ private:
         std::int64_t search_due_ns = 0;
     };
 
-    void answer(RunResult figures, const checkers::VerdictSoFar& so_far);
+    void respond(RunResult figures, const checkers::VerdictSoFar& so_far);
 
     Summarize summarize_;
     os::Stopwatch stopwatch_;
     RunSoFar* run_ = nullptr;
     const reports::OutlineRecorder* outline_ = nullptr;
     std::optional<reports::LiveTimeline> timeline_;
-    LastAnswer last_;
+    LastResponse last_;
 };
 
 }  // namespace assize::scenarios::serve

@@ -39,7 +39,7 @@ void LiveSource::on_ready(Gateway& gateway) {
     gateway_ = &gateway;
     is_resetting_ = false;
     over_since_.reset();
-    behind_most_ = 0_ns;
+    max_behind_ = 0_ns;
     sockets_.deliver(gateway);  // This makes the ports listen again after a reset.
     options_.on_ready();
     // Make sleeps more precise. By default, Linux lets each sleep last up to 50 us longer than
@@ -116,7 +116,7 @@ void LiveSource::enter(Input input) {
 void LiveSource::set_pace(ClockPace pace) {
     if (options_.run_clients) pace.speed = 1;
     pace_ = pace;
-    speed_most_ = std::max(speed_most_, pace.speed);
+    max_speed_ = std::max(max_speed_, pace.speed);
     clock_ = os::Stopwatch();
     origin_ = gateway_->simulation().now();
     behind_ = 0_ns;
@@ -136,12 +136,12 @@ void LiveSource::limit_lag(sim::Instant now) {
     // real date anyway, so the time does not need to be regained.
     if (pace_.speed != 1) return;
     behind_ = behind_ + lost;
-    behind_most_ = std::max(behind_most_, behind_);
+    max_behind_ = std::max(max_behind_, behind_);
 }
 
 sim::Duration LiveSource::patience() const {
     constexpr sim::Duration kLongest = 1'000'000_s;  // Prevents an overflow in the multiplication.
-    return scaled_by(std::min(options_.stuck_after, kLongest), speed_most_);
+    return scaled_by(std::min(options_.stuck_after, kLongest), max_speed_);
 }
 
 sim::Instant LiveSource::due() const {

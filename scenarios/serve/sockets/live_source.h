@@ -72,7 +72,7 @@ public:
     bool is_resetting() const { return is_resetting_; }
     /// Returns the largest lag of the current cluster behind the wall clock. The lag is measured
     /// only at speed 1.
-    sim::Duration behind_most() const { return behind_most_; }
+    sim::Duration max_behind() const { return max_behind_; }
     /// Returns the number of connections that clients still had when the last run ended.
     std::size_t connections_at_end() const { return connections_at_end_; }
 
@@ -111,14 +111,14 @@ private:
     /// The value of clock_ at the last call of limit_lag().
     sim::Duration limited_at_ = sim::Duration::zero();
     sim::Duration behind_ = sim::Duration::zero();  // How far due() is behind the wall clock.
-    sim::Duration behind_most_ = sim::Duration::zero();
+    sim::Duration max_behind_ = sim::Duration::zero();
     std::optional<sim::Instant> over_since_;
     std::uint64_t turns_ = 0;
     std::size_t connections_at_end_ = 0;
     bool has_entered_ = false;  // True if enter() was called in this turn.
     bool is_resetting_ = false;
     bool is_stopping_ = false;
-    double speed_most_ = 1;
+    double max_speed_ = 1;
 };
 
 }  // namespace assize::scenarios::serve

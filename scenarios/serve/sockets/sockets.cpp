@@ -173,7 +173,7 @@ void Sockets::limit_memory(const Gateway& gateway) {
 void Sockets::drop(SocketId socket, DropReason reason, const std::string& detail) {
     inputs_.push_back({Input::Kind::kDrop, socket, static_cast<std::uint8_t>(reason)});
     if (const char* why = explanation_of(reason)) {
-        security_.on_refused(
+        security_.on_rejected(
             fmt::format("connection ended: {}{}{}", why, detail.empty() ? "" : ": ", detail));
     }
     // Do not reset the connection after a TLS error, because the client could lose the TLS alert
@@ -187,7 +187,7 @@ void Sockets::deliver(Gateway& gateway) {
         if (gateway.listeners()[i].listens && !gateway.has_ended()) {
             ports_[i].listen();
         } else {
-            ports_[i].refuse();
+            ports_[i].reject();
         }
     }
     for (Output& output : gateway.take_outputs()) {

@@ -32,7 +32,7 @@ struct SocketSecurity {
     Secrets secrets = {};
     std::set<std::string> users = {};
     /// Called when a connection ends before its login. The argument is a sentence with the reason.
-    std::function<void(const std::string&)> on_refused = [](const std::string&) {};
+    std::function<void(const std::string&)> on_rejected = [](const std::string&) {};
 };
 
 /// Runs clients in virtual time until one of the descriptors is ready, but at most for the given

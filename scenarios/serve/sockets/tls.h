@@ -9,7 +9,7 @@
 
 #include "model/config/values.h"
 #include "model/security/certificate.h"
-#include "scenarios/plan/gateway_facts.h"
+#include "scenarios/plan/gateway_events.h"
 #include "sim/native/os/key_store.h"
 #include "sim/result.h"
 

@@ -131,7 +131,7 @@ std::optional<OwnedDescriptor> ListeningPort::accept() {
     return accepted;
 }
 
-void ListeningPort::refuse() {
+void ListeningPort::reject() {
     if (!std::exchange(listens_, false)) return;
     set_socket_option(socket_, SOL_SOCKET, SO_REUSEADDR, 0);
     shutdown(socket_.get(), SHUT_RDWR);

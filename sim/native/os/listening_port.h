@@ -43,7 +43,7 @@ public:
     /// Accepts a connection. Returns std::nullopt if no connection is waiting.
     std::optional<OwnedDescriptor> accept();
     /// Starts to refuse connections. The port stays bound, so that no other program can take it.
-    void refuse();
+    void reject();
     void listen();
 
 private:

@@ -66,12 +66,12 @@ std::optional<std::uint64_t> inode_by_sock_diag(const inet_diag_req_v2& request)
     struct {
         nlmsghdr header;
         inet_diag_msg body;
-    } answer{};
+    } response{};
     const OwnedDescriptor kernel(socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG));
-    const bool is_answered = send(kernel.get(), &asked, sizeof asked, 0) > 0 &&
-                             recv(kernel.get(), &answer, sizeof answer, MSG_DONTWAIT) > 0;
-    if (!is_answered || answer.header.nlmsg_type != SOCK_DIAG_BY_FAMILY) return std::nullopt;
-    return answer.body.idiag_inode;
+    const bool has_response = send(kernel.get(), &asked, sizeof asked, 0) > 0 &&
+                              recv(kernel.get(), &response, sizeof response, MSG_DONTWAIT) > 0;
+    if (!has_response || response.header.nlmsg_type != SOCK_DIAG_BY_FAMILY) return std::nullopt;
+    return response.body.idiag_inode;
 }
 
 }  // namespace

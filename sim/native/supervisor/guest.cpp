@@ -8,7 +8,7 @@
 
 namespace assize::supervisor {
 
-std::ptrdiff_t Process::living_threads() const {
+std::ptrdiff_t GuestProcess::living_threads() const {
     return std::ranges::count_if(threads, [](const Thread& each) { return each.tracee.id() != 0; });
 }
 
@@ -16,17 +16,17 @@ void Guest::report(std::string_view what) const {
     supervisor.unsupported.insert(fmt::format("{} {}", name, what));
 }
 
-Process& add_process(Guest& guest, pid_t id) {
+GuestProcess& add_process(Guest& guest, pid_t id) {
     guest.processes.push_back(
         {id, os::OwnedDescriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)))});
     return guest.processes.back();
 }
 
-void end_process(Guest& guest, Process& process) {
+void end_process(Guest& guest, GuestProcess& process) {
     if (std::exchange(process.has_ended, true)) return;
     // The first process cannot end before the others have been reaped.
     if (&process == &guest.processes.front()) {
-        for (Process& other : guest.processes) end_process(guest, other);
+        for (GuestProcess& other : guest.processes) end_process(guest, other);
     }
     timespec used{};
     if (clockid_t clock{}; clock_getcpuclockid(process.id, &clock) == 0)
@@ -44,7 +44,7 @@ void end_process(Guest& guest, Process& process) {
 }
 
 void announce_signal(Guest& guest) {
-    for (Process& process : guest.processes) {
+    for (GuestProcess& process : guest.processes) {
         for (Thread& thread : process.threads) {
             thread.may_have_signal = true;
             thread.woken.notify_all();
@@ -52,7 +52,7 @@ void announce_signal(Guest& guest) {
     }
 }
 
-void wake_changed_futexes(Process& process) {
+void wake_changed_futexes(GuestProcess& process) {
     std::erase_if(process.futex_waiters, [](const FutexWaiter& waiter) {
         Thread& thread = *waiter.thread;
         if (thread.tracee.read<std::uint32_t>(waiter.address) == waiter.expected) return false;

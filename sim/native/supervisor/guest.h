@@ -21,14 +21,14 @@
 
 namespace assize::supervisor {
 
-struct Process;
+struct GuestProcess;
 
 struct Thread {
-    Thread(Tracee traced, Process& owner, const std::string& name)
+    Thread(Tracee traced, GuestProcess& owner, const std::string& name)
         : tracee(traced), process(owner), number(name), label(name) {}
 
     Tracee tracee;
-    Process& process;
+    GuestProcess& process;
     std::string number;  // For example "broker-1/37".
     std::string label;   // The number, followed by the name that the thread has given itself.
     sim::Condition woken = {};
@@ -44,7 +44,7 @@ struct FutexWaiter {
     std::uint32_t expected;
 };
 
-struct Process {
+struct GuestProcess {
     pid_t id;
     os::OwnedDescriptor pidfd;
     std::list<Thread> threads = {};  // Oldest first. Threads that have ended stay in the list.
@@ -65,7 +65,7 @@ struct Guest {
     sim::Random entropy;
 
     /// The processes in the order of their start. start_sandbox() creates the first one.
-    std::list<Process> processes = {};
+    std::list<GuestProcess> processes = {};
     sim::Condition changed = {};  // Notified when a process calls exec or ends.
     int exit_status = 0;
     int threads_started = 0;
@@ -83,15 +83,15 @@ struct Guest {
     void report(std::string_view what) const;
 };
 
-Process& add_process(Guest& guest, pid_t id);
+GuestProcess& add_process(Guest& guest, pid_t id);
 /// Kills the process unless it has ended, and waits for it. The first process takes all the others
 /// with it.
-void end_process(Guest& guest, Process& process);
+void end_process(Guest& guest, GuestProcess& process);
 
 /// Makes each thread check whether it has a signal before it goes on waiting.
 void announce_signal(Guest& guest);
 /// Wakes the threads whose futex no longer has the value that they expect. This covers the wake-ups
 /// that cannot be matched by address: those from another process, and those from the kernel.
-void wake_changed_futexes(Process& process);
+void wake_changed_futexes(GuestProcess& process);
 
 }  // namespace assize::supervisor

@@ -83,7 +83,7 @@ void Program::terminate() {
         return end_process(*running_, running_->processes.front());
     }
     const pid_t group = running_->processes.front().id;
-    for (const Process& each : running_->processes) {
+    for (const GuestProcess& each : running_->processes) {
         if (!each.has_ended && each.id != group && getpgid(each.id) == group)
             kill(each.id, SIGTERM);
     }

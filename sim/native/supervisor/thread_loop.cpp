@@ -82,8 +82,8 @@ void ThreadLoop::on_call() {
     spend_time();
     // Nothing else runs between the end of the handler and the real call. So if the handler has
     // found that the call will not block, that is still true.
-    const Answer answer = row.handler(call);
-    if (answer) call.set_result(*answer);
+    const CallResult response = row.handler(call);
+    if (response) call.set_result(*response);
     // The arguments of a copy of the supervisor contain its randomized addresses.
     if (!thread_.process.runs_program) return;
     guest_.supervisor.calls.add(fiber_.host().simulation().now(), thread_.label, row.name, call[0],
@@ -94,7 +94,7 @@ void ThreadLoop::on_child(Stop stop) {
     const pid_t child = tracee_.message();
     Tracee(child, sim::Duration::max()).await_stop();
     const bool is_thread = tgkill(thread_.process.id, child, 0) == 0;
-    Process& process = is_thread ? thread_.process : add_process(guest_, child);
+    GuestProcess& process = is_thread ? thread_.process : add_process(guest_, child);
     process.runs_program = thread_.process.runs_program;
     start_thread(guest_, fibers_, process, child);
     if (stop != Stop::kVfork) return;
@@ -103,7 +103,7 @@ void ThreadLoop::on_child(Stop stop) {
 }
 
 void ThreadLoop::on_exec() {
-    Process& process = thread_.process;
+    GuestProcess& process = thread_.process;
     for (Thread& other : process.threads) {
         if (&other == &thread_) continue;
         other.tracee.reap();
@@ -135,7 +135,7 @@ void ThreadLoop::on_sleep() {
 }
 
 void ThreadLoop::on_exit() {
-    Process& process = thread_.process;
+    GuestProcess& process = thread_.process;
     if (tracee_.registers().orig_rax == kExitOfThread && process.living_threads() > 1) {
         if (tracee_.id() != process.id) {
             tracee_.reap();
@@ -150,7 +150,7 @@ void ThreadLoop::on_exit() {
 
 }  // namespace
 
-void start_thread(Guest& guest, sim::TaskGroup& fibers, Process& process, pid_t id) {
+void start_thread(Guest& guest, sim::TaskGroup& fibers, GuestProcess& process, pid_t id) {
     const std::string number = fmt::format("{}/{}", guest.name, ++guest.threads_started);
     process.threads.emplace_back(Tracee(id, guest.supervisor.options.patience), process, number);
     fibers.spawn([&guest, &fibers, &thread = process.threads.back()](sim::Fiber& fiber) {

@@ -171,11 +171,11 @@ End& Endpoints::accept(Backlog& backlog) {
 }
 
 void Endpoints::close(Backlog& backlog) {
-    const ListenerClosed fact{backlog.address.host, backlog.address.port};
+    const ListenerClosed event{backlog.address.host, backlog.address.port};
     if (backlog.owner.alive()) {
-        backlog.owner.emit(fact, {.changed = Changed::kYes});
+        backlog.owner.emit(event, {.changed = Changed::kYes});
     } else {
-        simulation_.emit(fact, {.changed = Changed::kYes});
+        simulation_.emit(event, {.changed = Changed::kYes});
     }
     listening_.erase(backlog.address);
     sockets_.remove(backlog.owner.process().id(), backlog.key);

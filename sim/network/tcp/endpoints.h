@@ -8,7 +8,7 @@
 #include "sim/id.h"
 #include "sim/network/address.h"
 #include "sim/network/error.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/network/host_set.h"
 #include "sim/network/rule_set.h"
 #include "sim/network/tcp/backlog.h"
@@ -98,14 +98,14 @@ private:
     void forget_if_over(TcpState& tcp_state);
 
     Address dedicated_port(HostId host);
-    /// Emits a fact, in the name of the process that holds the end if it still runs.
-    template <Fact F>
-    void state(const End& end, const F& fact) {
+    /// Emits an event, in the name of the process that holds the end if it still runs.
+    template <Payload F>
+    void state(const End& end, const F& event) {
         const Subject subject = end.tcp_state.subject();
         if (end.owner && end.owner->alive()) {
-            end.owner->emit(fact, {.changed = Changed::kYes, .subjects = {subject}});
+            end.owner->emit(event, {.changed = Changed::kYes, .subjects = {subject}});
         } else {
-            simulation_.emit(fact, {.changed = Changed::kYes, .subjects = {subject}});
+            simulation_.emit(event, {.changed = Changed::kYes, .subjects = {subject}});
         }
     }
 

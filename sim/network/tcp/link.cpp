@@ -26,7 +26,7 @@ void check(const LinkProfile& profile) {
     INVARIANT(profile.bytes_per_second > 0, "a link without bandwidth");
     INVARIANT(profile.buffer_bytes > 0, "a link without buffers");
     INVARIANT(profile.retransmit_first > Duration::zero(), "a link that sends again at once");
-    INVARIANT(profile.retransmit_most >= profile.retransmit_first,
+    INVARIANT(profile.max_retransmit >= profile.retransmit_first,
               "a link that sends again sooner than at first");
     INVARIANT(profile.give_up_after > Duration::zero(), "a link that gives up at once");
 }

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "sim/invariant.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/simulation.h"
 
 namespace assize::sim::tcp {
@@ -178,7 +178,7 @@ void PacketTransport::lose_for_now(TcpState& tcp_state, Side sender) {
     if (!direction.loss) {
         direction.loss = Loss{now, profile.retransmit_first};
     } else {
-        direction.loss->backoff = twice(direction.loss->backoff, profile.retransmit_most);
+        direction.loss->backoff = twice(direction.loss->backoff, profile.max_retransmit);
     }
     const Duration patience = profile.give_up_after - (now - direction.loss->since);
     if (patience <= Duration::zero()) {
@@ -226,7 +226,7 @@ void PacketTransport::look_again() {
 void PacketTransport::arm(TcpState& tcp_state, Side sender, Instant at) {
     Direction& direction = tcp_state.from(sender);
     disarm(direction);
-    const kernel::Event event{&on_alarm, this, pack(tcp_state.key, sender)};
+    const kernel::ScheduledCall event{&on_alarm, this, pack(tcp_state.key, sender)};
     direction.alarm = simulation_.scheduler().post(at, event);
 }
 

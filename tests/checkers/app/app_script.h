@@ -16,14 +16,14 @@ namespace assize::checkers::app {
 
 using Ids = std::vector<std::optional<std::string>>;
 
-inline const Delivery kPipeline{.from = "orders", .to = "invoices"};
-inline const Delivery kOfGroup{.from = "orders", .to = "", .group = "billing"};
-inline const Delivery kOfAccepted{.from = "", .to = "invoices"};
+inline const DeliveryRule kPipeline{.from = "orders", .to = "invoices"};
+inline const DeliveryRule kOfGroup{.from = "orders", .to = "", .group = "billing"};
+inline const DeliveryRule kOfAccepted{.from = "", .to = "invoices"};
 
 /// The real clients "shop" and "billing" of an application. Each topic has one partition.
 class AppScript : public TransactionScript, private sim::TraceSubscriber {
 public:
-    explicit AppScript(std::vector<Delivery> deliveries)
+    explicit AppScript(std::vector<DeliveryRule> deliveries)
         : TransactionScript(session()), setup_{std::move(deliveries)} {
         trace().subscribe(*this);
     }
@@ -107,9 +107,9 @@ public:
         return fmt::format("{} {}", to_string(protocol().status),
                            least().responsible ? to_string(least().responsible->party) : "nobody");
     }
-    void tell_client(ProtocolHistory::Told kind, const std::string& client,
+    void tell_client(ProtocolHistory::Reported kind, const std::string& client,
                      const std::string& partition, std::int64_t value) {
-        history_.protocol.on_told(kind, client, partition, {value, last_});
+        history_.protocol.on_reported(kind, client, partition, {value, last_});
     }
     /// Makes shop send a batch with one record. The batch has the number of the send.
     std::uint64_t attempt(const std::string& id, std::int64_t sequence) {

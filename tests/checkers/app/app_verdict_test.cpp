@@ -54,8 +54,8 @@ TEST(AppVerdict, each_output_is_counted_against_the_inputs_with_its_identity) {
 }
 
 TEST(AppVerdict, the_first_outputs_must_have_the_order_of_their_inputs) {
-    const Delivery ordered{
-        .from = "orders", .to = "invoices", .order = Delivery::Order::kPartition};
+    const DeliveryRule ordered{
+        .from = "orders", .to = "invoices", .order = DeliveryRule::Order::kPartition};
     const auto status_with = [&](const Ids& outputs) {
         AppScript script({ordered});
         script.add("orders", {"a", "b", "c"});
@@ -93,7 +93,7 @@ TEST(AppVerdict, records_that_the_application_may_still_deliver_are_undecided) {
     stopped.add("invoices", {"a"});
     stopped.commit(1);
     EXPECT_EQ(stopped.judge(), "undecided held, 1 once, 1 behind");
-    EXPECT_EQ(stopped.least().promise, Promise::kPromised);
+    EXPECT_EQ(stopped.least().guaranteed, Guaranteed::kYes);
 
     AppScript late({kPipeline});
     late.add("orders", {"a"});
@@ -164,7 +164,7 @@ TEST(AppVerdict, a_loss_after_the_acknowledgement_is_named_as_that_of_the_cluste
 }
 
 TEST(AppVerdict, deliveries_into_one_topic_share_its_records) {
-    const Delivery refunds{.from = "refunds", .to = "invoices"};
+    const DeliveryRule refunds{.from = "refunds", .to = "invoices"};
     const std::pair<Ids, std::string> rows[] = {{{"1", "1"}, "held held, 1 once"},
                                                 {{"1"}, "violated undecided, 1 lost"},
                                                 {{"1", "1", "1"}, "held violated, 1 repeated"}};
@@ -192,7 +192,7 @@ TEST(AppVerdict, a_repetition_breaks_only_a_guarantee_that_was_asked_for) {
         script.fetch(0, 1);
         script.add("invoices", {"a"});
         EXPECT_EQ(script.judge(), "held violated, 1 repeated");
-        EXPECT_EQ(script.most().promise, is_asked ? Promise::kPromised : Promise::kNone);
+        EXPECT_EQ(script.most().guaranteed, is_asked ? Guaranteed::kYes : Guaranteed::kNo);
         EXPECT_THAT(script.cause(), HasSubstr("app-1 crashed before its offset was committed"));
     }
 }
@@ -321,7 +321,7 @@ TEST(AppVerdict, accepted_records_that_no_topic_has_leave_the_run_undecided) {
 
 // --- client.protocol, and the responsible party.
 
-using Told = ProtocolHistory::Told;
+using Reported = ProtocolHistory::Reported;
 
 TEST(ClientProtocol, sequence_numbers_may_be_reused_unless_their_batch_may_have_been_written) {
     enum Course { kWritten, kNotWritten, kNewEpoch, kDeniedByFault };
@@ -339,8 +339,8 @@ TEST(ClientProtocol, sequence_numbers_may_be_reused_unless_their_batch_may_have_
         if (course != kNotWritten) script.store(old);
         if (course == kDeniedByFault) {
             script.tell("broker-1",
-                        model::AnswerInvented{"Produce", "INVALID_RECORD", false, sim::HostId(0), 1,
-                                              "NONE", "invoices-0"},
+                        model::ResponseInvented{"Produce", "INVALID_RECORD", false, sim::HostId(0),
+                                                1, "NONE", "invoices-0"},
                         {});
         }
         script.fail(old, "REQUEST_TIMED_OUT");
@@ -421,12 +421,14 @@ TEST(ClientProtocol, a_position_may_jump_over_a_required_record_only_for_a_reaso
         {kReset, "held application"}, {kCommit, "held unknown"},
         {kRestart, "held unknown"},   {kNotDeclared, "held unknown"}};
     for (const auto& [reason, expected] : rows) {
-        AppScript script(reason == kNotDeclared ? std::vector<Delivery>() : std::vector{kOfGroup});
+        AppScript script(reason == kNotDeclared ? std::vector<DeliveryRule>()
+                                                : std::vector{kOfGroup});
         script.add("orders", {"a", "b", "c"});
         script.fetch(0, 1);
         script.process({0});
-        if (reason == kFetchError) script.tell_client(Told::kFetchFailed, "billing", "orders-0", 1);
-        if (reason == kReset) script.tell_client(Told::kOffset, "billing", "orders-0", 2);
+        if (reason == kFetchError)
+            script.tell_client(Reported::kFetchFailed, "billing", "orders-0", 1);
+        if (reason == kReset) script.tell_client(Reported::kOffset, "billing", "orders-0", 2);
         if (reason == kCommit) script.commit(2);
         if (reason == kRestart) script.crash();
         script.fetch(2, 3);
@@ -452,7 +454,7 @@ TEST(ClientProtocol, an_idempotent_producer_must_retry_at_a_new_leader_that_it_k
         deliver("a", 0);
         script.receiver(2);
         script.fail(script.attempt("b", 1), "NOT_LEADER_OR_FOLLOWER");
-        script.tell_client(Told::kLeader, "shop", "invoices-0", course == kNoLeader ? -1 : 1);
+        script.tell_client(Reported::kLeader, "shop", "invoices-0", course == kNoLeader ? -1 : 1);
         if (course != kGaveUpAtOnce) script.wait(sim::Duration::milliseconds(300));
         script.accept("b");
         if (course == kLeaderUnreachable) script.wait(sim::Duration::seconds(2));

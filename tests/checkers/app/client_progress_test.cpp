@@ -31,7 +31,7 @@ struct ProgressHistory {
     }
     Status stop(ClientProgress::Command command = ClientProgress::Command::kRuns) {
         progress.stop(now, 60_s, command);
-        return decided(progress.findings(Promise::kNone)).status;
+        return decided(progress.findings(Guaranteed::kNo)).status;
     }
 
     sim::Instant now = sim::Instant::origin() + 1_s;
@@ -44,7 +44,7 @@ TEST(ClientProgress, work_that_waits_for_the_timeout_on_a_healthy_cluster_is_stu
     history.pass(60_s);
     EXPECT_EQ(history.progress.stalled_for(history.now), 60_s);
     EXPECT_EQ(history.stop(), Status::kViolated);
-    const PropertyVerdict verdict = decided(history.progress.findings(Promise::kNone));
+    const PropertyVerdict verdict = decided(history.progress.findings(Guaranteed::kNo));
     EXPECT_EQ(verdict.name, "app.progress");
     EXPECT_EQ(verdict.summary, "shop waits");
     note_fired(verdict);
@@ -103,7 +103,7 @@ TEST(ClientProgress, a_client_that_has_closed_or_ended_is_not_stuck) {
     for (ProgressHistory* each : {&closed, &crashed, &exited}) each->pass(600_s);
     EXPECT_EQ(closed.stop(), Status::kHeld);
     EXPECT_EQ(crashed.stop(), Status::kHeld);
-    EXPECT_EQ(decided(exited.progress.findings(Promise::kNone)).status, Status::kHeld);
+    EXPECT_EQ(decided(exited.progress.findings(Guaranteed::kNo)).status, Status::kHeld);
 }
 
 TEST(ClientProgress, a_client_that_lost_its_connection_is_stuck_only_in_a_command_that_hangs) {
@@ -160,7 +160,7 @@ TEST(ClientProgress, a_lost_member_is_awaited_while_its_client_has_any_connectio
 TEST(ClientProgress, an_application_that_never_catches_up_is_stuck_without_any_request) {
     ClientProgress progress;
     progress.give_up("it has not read orders-0");
-    const PropertyVerdict verdict = decided(progress.findings(Promise::kPromised));
+    const PropertyVerdict verdict = decided(progress.findings(Guaranteed::kYes));
     EXPECT_EQ(verdict.status, Status::kViolated);
     EXPECT_EQ(verdict.summary, "it has not read orders-0");
 }

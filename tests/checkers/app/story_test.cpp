@@ -28,7 +28,7 @@ TEST(AppStory, a_first_batch_that_was_overtaken_is_a_known_bug_of_the_cluster) {
 }
 
 TEST(AppStory, a_delivery_to_another_topic_than_the_application_writes_is_named) {
-    AppScript script({Delivery{.from = "", .to = "refunds"}});
+    AppScript script({DeliveryRule{.from = "", .to = "refunds"}});
     script.accept("a");
     script.add("invoices", {"a"});
     script.add("refunds", {});
@@ -38,7 +38,7 @@ TEST(AppStory, a_delivery_to_another_topic_than_the_application_writes_is_named)
 }
 
 TEST(AppStory, lines_of_another_group_than_the_declared_one_are_named) {
-    AppScript script({Delivery{.from = "orders", .to = "", .group = "biling"}});
+    AppScript script({DeliveryRule{.from = "orders", .to = "", .group = "biling"}});
     script.add("orders", {"a"});
     script.fetch(0, 1);
     script.process({0});

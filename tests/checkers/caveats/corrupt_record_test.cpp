@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "checkers/core/property_table.h"
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 
 namespace assize::checkers {

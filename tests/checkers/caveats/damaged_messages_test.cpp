@@ -4,14 +4,14 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
 
 TEST(DamagedMessage, between_brokers_can_break_all_but_the_records_themselves) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.damage_message("broker-1", "broker-2");
     EXPECT_EQ(trial.caveats_of_loss(0), "damaged-node-message");
@@ -24,7 +24,7 @@ TEST(DamagedMessage, between_brokers_can_break_all_but_the_records_themselves) {
 }
 
 TEST(DamagedMessage, between_brokers_breaks_only_the_partitions_that_both_have) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.damage_message("broker-1", "broker-2");
     EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = "orders-0"}),
@@ -37,10 +37,10 @@ TEST(DamagedMessage, between_brokers_breaks_only_the_partitions_that_both_have) 
 }
 
 TEST(DamagedMessage, between_voters_can_break_everything_only_on_the_port_of_a_controller) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.controller_port = 9093;
     for (const sim::Port port : {sim::Port(9093), sim::Port(9094)}) {
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         trial.begin();
         trial.tell("broker-2",
                    sim::ConnectionOpened{sim::ConnectionId(1), trial.host("broker-2"),
@@ -52,7 +52,7 @@ TEST(DamagedMessage, between_voters_can_break_everything_only_on_the_port_of_a_c
 }
 
 TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     const sim::EventId before = trial.decide({});
     trial.damage_message("broker-1", "consumer-1");
     EXPECT_EQ(trial.caveats(Anomaly::kPollSkip, {.client = "consumer-1"}),
@@ -66,7 +66,7 @@ TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on)
 
 TEST(DamagedMessage, lets_sends_expire_only_if_their_producer_has_received_it) {
     const Scope stuck{.partition = "orders-0", .client = "producer-1"};
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.damage_message("producer-1", "broker-1");
     EXPECT_EQ(trial.caveats(Anomaly::kLateSend, stuck), "");
     trial.damage_message("broker-1", "producer-1");
@@ -77,19 +77,19 @@ TEST(DamagedMessage, lets_sends_expire_only_if_their_producer_has_received_it) {
 
 /// consumer-1 gets record 0 at an offset that it never had, and then at its own.
 std::string duplicate_after_damage_for(const char* receiver) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].enable_idempotence = true;
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.write(0);
     trial.assign("consumer-1");
     trial.damage_message("broker-1", receiver);
-    trial.deliver("consumer-1", 64, ToldTrial::value_of(0));
-    trial.tell("consumer-1", model::ConsumerPositionSet{.partition = ToldTrial::kPartition,
+    trial.deliver("consumer-1", 64, ScriptedTrial::value_of(0));
+    trial.tell("consumer-1", model::ConsumerPositionSet{.partition = ScriptedTrial::kPartition,
                                                         .position_before = model::Offset(65),
                                                         .position_after = model::Offset(0),
                                                         .reason = model::PositionReason::kReset});
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     trial.read({0}, 1);
     return trial.status(Property::kAtMostOnce);
 }
@@ -101,7 +101,7 @@ TEST(DamagedMessage, explains_a_record_at_a_second_offset_only_for_its_receiver)
 
 /// Record 0 is written and read, but its send fails.
 std::string denial_after_damage(const char* receiver, const char* api, bool is_waiting = true) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     if (!is_waiting) trial.damage_message("broker-1", receiver, api);
     trial.invoke(0);
@@ -124,14 +124,14 @@ TEST(DamagedMessage, explains_a_false_failure_only_of_a_send_that_waited_for_it)
 
 TEST(DamagedMessage, can_move_a_record_to_another_partition_but_cannot_change_it) {
     const Scope read{.partition = "orders-0", .client = "producer-1", .peer = "consumer-1"};
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.damage_message("broker-1", "consumer-1");
     EXPECT_EQ(trial.caveats(Anomaly::kWrongPartition, read), "damaged-client-message");
     EXPECT_EQ(trial.caveats(Anomaly::kUnexpectedRead, read), "");
 }
 
 TEST(DamagedMessage, explains_nothing_that_broke_before) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.write(0);
     trial.truncate(2, 0);

@@ -22,12 +22,12 @@ protected:
     }
 
     void confirm(Latest latest) {
-        const model::TransactionVerified fact{.transactional_id = "payments",
-                                              .producer_id = 7,
-                                              .producer_epoch = 2,
-                                              .partition = "orders-0",
-                                              .error = ""};
-        forgotten.on(fact, sim::EventId(3), latest);
+        const model::TransactionVerified event{.transactional_id = "payments",
+                                               .producer_id = 7,
+                                               .producer_epoch = 2,
+                                               .partition = "orders-0",
+                                               .error = ""};
+        forgotten.on(event, sim::EventId(3), latest);
     }
     void forget() { forgotten.on_absent(kWritten, sim::EventId(4)); }
 

@@ -59,7 +59,7 @@ std::string repeats_after_reset(bool commits_leader_epoch,
 }
 
 TEST(GroupCaveats, only_an_offset_without_its_epoch_is_out_of_range_at_a_replaced_leader) {
-    const auto refusal_by = [](const char* broker) {
+    const auto rejection_by = [](const char* broker) {
         return [broker](GroupScript& script) {
             for (std::int64_t n = 0; n < 3; ++n)
                 script.copy(2, static_cast<std::uint64_t>(n + 1), n);
@@ -74,10 +74,10 @@ TEST(GroupCaveats, only_an_offset_without_its_epoch_is_out_of_range_at_a_replace
                         {});
         };
     };
-    EXPECT_EQ(repeats_after_reset(false, refusal_by("broker-1")),
+    EXPECT_EQ(repeats_after_reset(false, rejection_by("broker-1")),
               "undecided* commit-without-leader-epoch");
-    EXPECT_EQ(repeats_after_reset(false, refusal_by("broker-2")), "violated*");
-    EXPECT_EQ(repeats_after_reset(true, refusal_by("broker-1")), "violated*");
+    EXPECT_EQ(repeats_after_reset(false, rejection_by("broker-2")), "violated*");
+    EXPECT_EQ(repeats_after_reset(true, rejection_by("broker-1")), "violated*");
 }
 
 TEST(GroupCaveats, a_lower_log_start_explains_only_records_that_a_leader_had_deleted) {
@@ -309,13 +309,13 @@ std::string handover_after_election_of(std::optional<std::int32_t> leader) {
     script.write(2);
     script.take("consumer-1", 0, PositionReason::kReset);
     script.work("consumer-1", 0, 2);
-    model::PartitionChanged fact{};
-    fact.topic = "orders";
-    fact.offset = 1;
-    fact.leader_epoch = fact.partition_epoch = 1;
-    fact.leader = leader;
-    fact.replicas = fact.isr = {1, 2, 3};
-    script.tell("controller-1", fact, {});
+    model::PartitionChanged event{};
+    event.topic = "orders";
+    event.offset = 1;
+    event.leader_epoch = event.partition_epoch = 1;
+    event.leader = leader;
+    event.replicas = event.isr = {1, 2, 3};
+    script.tell("controller-1", event, {});
     script.give_back("consumer-1");
     script.take("consumer-2", 0, PositionReason::kReset);
     script.work("consumer-2", 0, 2);

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -18,28 +18,28 @@ struct InventedCase {
 };
 
 /// Broker-1 sends an invented answer with the correlation id 7.
-void answer_with(ToldTrial& trial, const model::AnswerInvented& fact, const char* client,
-                 bool is_received = true) {
-    trial.tell("broker-1", fact);
+void respond_with(ScriptedTrial& trial, const model::ResponseInvented& event, const char* client,
+                  bool is_received = true) {
+    trial.tell("broker-1", event);
     const sim::About frame{.changed = sim::Changed::kYes, .message = sim::MessageId(1)};
     const auto side = model::MessageSide::kResponse;
-    trial.tell_about("broker-1", model::MessageSent{fact.api, side, fact.peer, 7, 50, fact.error},
-                     frame);
+    trial.tell_about("broker-1",
+                     model::MessageSent{event.api, side, event.peer, 7, 50, event.error}, frame);
     if (!is_received) return;
-    trial.tell_about(client, model::MessageReceived{fact.api, side, trial.host("broker-1"), 7, 50},
+    trial.tell_about(client, model::MessageReceived{event.api, side, trial.host("broker-1"), 7, 50},
                      frame);
 }
 
-void refuse_fetch(ToldTrial& trial, const char* client, std::string_view error) {
-    model::AnswerInvented fact{"Fetch", error, false, trial.host(client), 7};
-    fact.partition = "orders-0";
-    answer_with(trial, fact, client);
+void reject_fetch(ScriptedTrial& trial, const char* client, std::string_view error) {
+    model::ResponseInvented event{"Fetch", error, false, trial.host(client), 7};
+    event.partition = "orders-0";
+    respond_with(trial, event, client);
 }
 
 /// Returns the caveats of an anomaly, after the answer.
-std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_t offset = 0,
+std::string caveats_after(const InventedCase& script, Anomaly anomaly, std::int64_t offset = 0,
                           const char* client = "producer-1") {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.invoke(0);
     const sim::Subject send{"send", trial.trace().intern("producer-1"), 0, 1};
@@ -52,26 +52,26 @@ std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_
                                   .attempt = 1,
                                   .acks = -1};
     trial.tell_about("producer-1", sent, about);
-    if (told.is_written) trial.append(1, 0, 0);
+    if (script.is_written) trial.append(1, 0, 0);
     sent.attempt = 2;
     sent.crc = 2000;
-    if (told.is_renumbered) trial.tell_about("producer-1", sent, about);
-    if (told.is_acknowledged) {
+    if (script.is_renumbered) trial.tell_about("producer-1", sent, about);
+    if (script.is_acknowledged) {
         trial.tell_about("producer-1",
                          model::ProducerBatchAcknowledged{"orders-0", 0, 1, model::Offset(0), -1},
                          about);
     }
     const sim::HostId peer = trial.host("producer-1");
-    model::AnswerInvented fact{"Produce", told.error, told.is_retriable, peer, 7};
-    fact.partition = "orders-0";
-    if (told.is_written) fact.replaced = "NONE";
-    answer_with(trial, fact, "producer-1", told.is_received);
+    model::ResponseInvented event{"Produce", script.error, script.is_retriable, peer, 7};
+    event.partition = "orders-0";
+    if (script.is_written) event.replaced = "NONE";
+    respond_with(trial, event, "producer-1", script.is_received);
     trial.finish();
     return trial.caveats(anomaly,
                          {.partition = "orders-0", .offsets = Range::of(offset), .client = client});
 }
 
-TEST(InventedAnswer, that_denies_a_write_explains_only_the_records_of_that_batch) {
+TEST(InventedResponse, that_denies_a_write_explains_only_the_records_of_that_batch) {
     EXPECT_EQ(caveats_after({}, Anomaly::kDeniedWrite), "invented-answer");
     EXPECT_EQ(caveats_after({}, Anomaly::kDuplicateWrite), "invented-answer");
     EXPECT_EQ(caveats_after({}, Anomaly::kDeniedWrite, 1), "");
@@ -79,28 +79,28 @@ TEST(InventedAnswer, that_denies_a_write_explains_only_the_records_of_that_batch
     EXPECT_EQ(caveats_after({}, Anomaly::kReplicaInvariant), "");
 }
 
-TEST(InventedAnswer, explains_nothing_if_kafka_could_have_given_it_or_it_did_not_arrive) {
+TEST(InventedResponse, explains_nothing_if_kafka_could_have_given_it_or_it_did_not_arrive) {
     EXPECT_EQ(caveats_after({.is_written = false}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({.is_received = false}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({"NOT_LEADER_OR_FOLLOWER", true}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({"UNKNOWN_SERVER_ERROR"}, Anomaly::kDuplicateWrite), "");
 }
 
-TEST(InventedAnswer, explains_a_renumbered_batch_only_until_the_batch_has_ended) {
-    InventedCase told{.is_renumbered = true};
-    EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "invented-answer");
-    told.is_acknowledged = true;
-    EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "");
+TEST(InventedResponse, explains_a_renumbered_batch_only_until_the_batch_has_ended) {
+    InventedCase script{.is_renumbered = true};
+    EXPECT_EQ(caveats_after(script, Anomaly::kDuplicateWrite), "invented-answer");
+    script.is_acknowledged = true;
+    EXPECT_EQ(caveats_after(script, Anomaly::kDuplicateWrite), "");
 }
 
-TEST(InventedAnswer, that_is_retriable_explains_no_duplicate_and_no_loss) {
-    const InventedCase told{"NOT_ENOUGH_REPLICAS", true};
-    EXPECT_EQ(caveats_after(told, Anomaly::kDeniedWrite), "invented-answer");
-    EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "");
-    EXPECT_EQ(caveats_after(told, Anomaly::kLostWrite), "");
+TEST(InventedResponse, that_is_retriable_explains_no_duplicate_and_no_loss) {
+    const InventedCase script{"NOT_ENOUGH_REPLICAS", true};
+    EXPECT_EQ(caveats_after(script, Anomaly::kDeniedWrite), "invented-answer");
+    EXPECT_EQ(caveats_after(script, Anomaly::kDuplicateWrite), "");
+    EXPECT_EQ(caveats_after(script, Anomaly::kLostWrite), "");
 }
 
-TEST(InventedAnswer, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_committed) {
+TEST(InventedResponse, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_committed) {
     const InventedCase unwritten{.error = "DUPLICATE_SEQUENCE_NUMBER", .is_written = false};
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, -1), "invented-answer");
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, 0), "");
@@ -109,14 +109,14 @@ TEST(InventedAnswer, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_co
     EXPECT_EQ(caveats_after({"DUPLICATE_SEQUENCE_NUMBER"}, Anomaly::kLostWrite, 1), "");
 }
 
-TEST(InventedAnswer, out_of_range_explains_no_reset_of_a_consumer_that_read_on) {
+TEST(InventedResponse, out_of_range_explains_no_reset_of_a_consumer_that_read_on) {
     for (const bool reads_on : {false, true}) {
-        ToldTrial trial;
+        ScriptedTrial trial;
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
         trial.assign("consumer-1", 0);
-        refuse_fetch(trial, "consumer-1", "OFFSET_OUT_OF_RANGE");
-        if (reads_on) trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+        reject_fetch(trial, "consumer-1", "OFFSET_OUT_OF_RANGE");
+        if (reads_on) trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
         trial.tell("consumer-1",
                    model::ConsumerPositionSet{"orders-0", std::nullopt, model::Offset(3),
                                               model::PositionReason::kReset});
@@ -127,12 +127,12 @@ TEST(InventedAnswer, out_of_range_explains_no_reset_of_a_consumer_that_read_on) 
     }
 }
 
-TEST(InventedAnswer, that_fences_a_follower_explains_nothing_once_it_has_fetched_again) {
+TEST(InventedResponse, that_fences_a_follower_explains_nothing_once_it_has_fetched_again) {
     for (const bool fetches_again : {false, true}) {
-        ToldTrial trial;
+        ScriptedTrial trial;
         trial.begin();
         trial.write(0);
-        refuse_fetch(trial, "broker-3", "FENCED_LEADER_EPOCH");
+        reject_fetch(trial, "broker-3", "FENCED_LEADER_EPOCH");
         trial.elect(2, 1, {1, 2});
         trial.write(1, 2, 1, {1, 2});
         if (fetches_again) trial.copy(3, 1, 1);

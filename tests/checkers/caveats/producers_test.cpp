@@ -67,9 +67,9 @@ std::string duplicates_after_injection(std::string_view error, bool is_sent_befo
     if (is_sent_before) send_numbered(script, 0, 0);
     const sim::HostId peer(1);
     const auto side = model::MessageSide::kResponse;
-    model::AnswerInvented fact{"Produce", error, false, peer, 7};
-    fact.partition = "orders-0";
-    script.tell("broker-1", fact, {});
+    model::ResponseInvented event{"Produce", error, false, peer, 7};
+    event.partition = "orders-0";
+    script.tell("broker-1", event, {});
     script.tell("broker-1", model::MessageSent{"Produce", side, peer, 7, 50, error}, {},
                 sim::MessageId(1));
     script.tell("producer-1", model::MessageReceived{"Produce", side, sim::HostId(0), 7, 50}, {},

@@ -4,9 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/facts.h"
-#include "sim/network/facts.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -15,24 +15,24 @@ using model::Phase;
 
 /// A client is a member of the group "billing".
 RunConfig with_member(MembershipSetup membership = {.group = ""}, std::string name = "consumer-1") {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     membership.group = "billing";
     setup.consumers = {{.name = std::move(name), .membership = std::move(membership)}};
     return setup;
 }
 
-std::string caveats_of_stuck(const ToldTrial& trial, std::string client) {
+std::string caveats_of_stuck(const ScriptedTrial& trial, std::string client) {
     return trial.caveats(Anomaly::kConsumerBehind,
                          {.partition = "orders-0", .client = std::move(client)});
 }
 
-std::string caveats_of_billing(const ToldTrial& trial) {
+std::string caveats_of_billing(const ScriptedTrial& trial) {
     EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, {.group = "shipping"}), "");
     return trial.caveats(Anomaly::kConsumerBehind, {.group = "billing"});
 }
 
 TEST(StuckClients, a_commit_stops_a_group_only_while_it_is_retried_for_a_deleted_topic) {
-    ToldTrial trial(with_member());
+    ScriptedTrial trial(with_member());
     trial.begin();
     const auto commit = [&](std::int64_t number) {
         trial.tell("consumer-1", model::OffsetCommitBegan{.group = "billing",
@@ -44,7 +44,7 @@ TEST(StuckClients, a_commit_stops_a_group_only_while_it_is_retried_for_a_deleted
     };
     commit(1);
     EXPECT_EQ(caveats_of_billing(trial), "");
-    trial.tell("broker-3", model::TopicDeleted{3, 1, 9, "orders", ToldTrial::kTopicId});
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 9, "orders", ScriptedTrial::kTopicId});
     EXPECT_EQ(caveats_of_billing(trial), "commit-retried-for-deleted-topic");
     trial.tell("consumer-1", model::OffsetCommitEnded{"billing", "orders-0", 1, 1,
                                                       model::CommitOutcome::kFail, ""});
@@ -56,10 +56,10 @@ TEST(StuckClients, a_commit_stops_a_group_only_while_it_is_retried_for_a_deleted
 }
 
 TEST(StuckClients, only_a_damaged_record_that_a_follower_serves_stops_its_consumers) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     for (NodeSetup& node : setup.nodes) node.rack = "a";
     setup.consumers = {{.name = "consumer-1", .rack = "a"}, {.name = "consumer-2", .rack = "b"}};
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     for (const char* name : {"consumer-1", "consumer-2"}) trial.assign(name, 0);
     trial.write(0);
@@ -68,7 +68,7 @@ TEST(StuckClients, only_a_damaged_record_that_a_follower_serves_stops_its_consum
     const auto serve = [&](std::int32_t broker) {
         trial.tell("broker-" + std::to_string(broker),
                    model::FollowerReadServed{.broker = model::BrokerId(broker),
-                                             .topic_id = ToldTrial::kTopicId,
+                                             .topic_id = ScriptedTrial::kTopicId,
                                              .leader_epoch = model::LeaderEpoch(0),
                                              .begin = model::Offset(0),
                                              .end = model::Offset(1),
@@ -78,14 +78,14 @@ TEST(StuckClients, only_a_damaged_record_that_a_follower_serves_stops_its_consum
     EXPECT_EQ(serve(3), "");
     EXPECT_EQ(serve(2), "corrupt-record");
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-2"), "") << "another rack";
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-1"), "") << "behind it";
 }
 
 TEST(StuckClients, the_last_stable_offset_stays_low_only_at_a_leader_that_has_read_a_damaged_log) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.consumers[0].reads_committed = true;
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.write(0);
     trial.rot("broker-2");
@@ -98,7 +98,7 @@ TEST(StuckClients, the_last_stable_offset_stays_low_only_at_a_leader_that_has_re
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-1"), "corrupt-record");
 }
 
-void respond(ToldTrial& trial, std::string_view api, std::string_view client) {
+void respond(ScriptedTrial& trial, std::string_view api, std::string_view client) {
     trial.tell("broker-2", model::MessageSent{.api = api,
                                               .side = model::MessageSide::kResponse,
                                               .peer = trial.host(client),
@@ -108,9 +108,9 @@ void respond(ToldTrial& trial, std::string_view api, std::string_view client) {
 }
 
 TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.consumers = {{.name = "consumer-1"}, {.name = "consumer-2", .rebootstraps = false}};
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.phase(Phase::kFinalCheck);
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-2"), "");
@@ -122,9 +122,9 @@ TEST(StuckClients, a_consumer_finds_the_cluster_unless_it_never_bootstraps_again
 }
 
 TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dead_brokers) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
-    const auto refuse = [&](std::string_view broker) {
+    const auto reject = [&](std::string_view broker) {
         trial.tell("consumer-1", sim::ConnectionRefused{.connection = sim::ConnectionId(1),
                                                         .to_host = trial.host(broker),
                                                         .to_port = sim::Port(9092)});
@@ -133,27 +133,27 @@ TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dea
     trial.crash("broker-1");
     trial.crash("broker-2");
     trial.phase(Phase::kFinalCheck);
-    EXPECT_EQ(refuse("broker-1"), "");
-    EXPECT_EQ(refuse("broker-2"), "rebootstrap-waits-for-trigger");
-    trial.wait(ToldTrial::usual().consumers[0].rebootstrap_trigger);
+    EXPECT_EQ(reject("broker-1"), "");
+    EXPECT_EQ(reject("broker-2"), "rebootstrap-waits-for-trigger");
+    trial.wait(ScriptedTrial::usual().consumers[0].rebootstrap_trigger);
     trial.awaited(false);
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-1"), "") << "it has had the time";
 }
 
 TEST(StuckClients, the_sends_of_a_producer_may_time_out_while_it_tries_only_dead_brokers) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers = {{.name = "producer-1"}, {.name = "producer-2"}};
     setup.value_of = [](KeyOwner, std::string_view name, std::string_view key) -> std::string {
         if (key == "metadata.recovery.rebootstrap.trigger.ms") return "300000";
         if (key != "metadata.recovery.strategy") return "";
         return name == "producer-1" ? "NONE" : "rebootstrap";
     };
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     const auto of_sends = [&](const char* producer) {
         return trial.caveats(Anomaly::kLateSend, {.partition = "orders-0", .client = producer});
     };
-    const auto refuse = [&](const char* producer, std::string_view broker) {
+    const auto reject = [&](const char* producer, std::string_view broker) {
         trial.tell(producer, sim::ConnectionRefused{.connection = sim::ConnectionId(1),
                                                     .to_host = trial.host(broker),
                                                     .to_port = sim::Port(9092)});
@@ -162,25 +162,25 @@ TEST(StuckClients, the_sends_of_a_producer_may_time_out_while_it_tries_only_dead
     trial.crash("broker-1");
     trial.crash("broker-3");
     trial.phase(Phase::kHealing);
-    EXPECT_EQ(refuse("producer-1", "broker-1"), "");
+    EXPECT_EQ(reject("producer-1", "broker-1"), "");
     trial.healed(true);
     EXPECT_EQ(of_sends("producer-1"), "") << "it has not tried since";
-    EXPECT_EQ(refuse("producer-1", "broker-1"), "rebootstrap-disabled");
+    EXPECT_EQ(reject("producer-1", "broker-1"), "rebootstrap-disabled");
     EXPECT_EQ(trial.caveats(Anomaly::kLateSend, {.client = "producer-1"}), "")
         << "a send that outlasts its timeouts";
     respond(trial, "Metadata", "producer-1");
     EXPECT_EQ(of_sends("producer-1"), "") << "it has found a broker";
 
-    EXPECT_EQ(refuse("producer-2", "broker-1"), "");
-    EXPECT_EQ(refuse("producer-2", "broker-3"), "rebootstrap-waits-for-trigger");
+    EXPECT_EQ(reject("producer-2", "broker-1"), "");
+    EXPECT_EQ(reject("producer-2", "broker-3"), "rebootstrap-waits-for-trigger");
     trial.wait(sim::Duration::seconds(300));
-    EXPECT_EQ(refuse("producer-2", "broker-3"), "") << "it has had the time";
+    EXPECT_EQ(reject("producer-2", "broker-3"), "") << "it has had the time";
 }
 
 TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.consumers = {{.name = "producer-1", .rebootstraps = false}};
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.crash("broker-1");
     trial.phase(Phase::kFinalCheck);
@@ -193,7 +193,7 @@ TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
 TEST(StuckClients, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_its_topic) {
     RunConfig setup = with_member();
     setup.topics.push_back({.name = "__consumer_offsets", .replication_factor = 3});
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     EXPECT_EQ(caveats_of_billing(trial), "");
     trial.crash("broker-3");
@@ -202,9 +202,9 @@ TEST(StuckClients, a_group_has_no_coordinator_if_too_few_brokers_run_to_create_i
 
 /// A member needs that long for one poll(), and joins again in a phase.
 std::string caveats_after_rejoin(sim::Duration processing, Phase phase, std::string_view reason) {
-    ToldTrial trial(with_member({.group = "",
-                                 .max_poll_interval = sim::Duration::seconds(2),
-                                 .longest_processing = processing}));
+    ScriptedTrial trial(with_member({.group = "",
+                                     .max_poll_interval = sim::Duration::seconds(2),
+                                     .longest_processing = processing}));
     trial.begin();
     trial.phase(phase);
     trial.tell("consumer-1", model::ConsumerRebalanceBegan{"billing", "", -1, reason});
@@ -222,7 +222,7 @@ TEST(StuckClients, only_an_application_that_is_too_slow_after_the_faults_stops_i
 }
 
 TEST(StuckClients, only_a_lasting_error_of_poll_in_the_final_check_stops_a_consumer) {
-    ToldTrial trial(with_member());
+    ScriptedTrial trial(with_member());
     trial.begin();
     const auto fail = [&](std::string_view call, std::string_view error) {
         trial.tell("consumer-1", model::CallFailed{.call = call, .error = error, .partition = ""});
@@ -238,13 +238,13 @@ TEST(StuckClients, only_a_lasting_error_of_poll_in_the_final_check_stops_a_consu
 
 TEST(StuckClients, a_member_with_an_invalid_session_timeout_cannot_join) {
     for (const bool is_valid : {true, false}) {
-        ToldTrial trial(with_member({.group = "", .is_session_timeout_valid = is_valid}));
+        ScriptedTrial trial(with_member({.group = "", .is_session_timeout_valid = is_valid}));
         trial.begin();
         EXPECT_EQ(caveats_of_billing(trial), is_valid ? "" : "session-timeout-out-of-range");
     }
 }
 
-void change_billing(ToldTrial& trial, std::string_view protocol, std::string_view to,
+void change_billing(ScriptedTrial& trial, std::string_view protocol, std::string_view to,
                     std::int32_t generation = 0) {
     trial.tell("broker-1",
                model::GroupStateChanged{"billing", protocol, 0, "", to, generation, 1, "test"});
@@ -256,12 +256,12 @@ std::string caveats_of_upgraded(std::string_view to, bool is_classic, bool downg
     RunConfig setup = with_member({.group = "", .is_classic = is_classic});
     setup.consumers.front().topics = {"orders"};
     setup.cluster.downgrades_groups = downgrades;
-    ToldTrial trial(std::move(setup));
+    ScriptedTrial trial(std::move(setup));
     trial.begin();
     change_billing(trial, "consumer", to);
     model::PartitionChanged added{};
     added.topic = "orders";
-    added.topic_id = ToldTrial::kTopicId;
+    added.topic_id = ScriptedTrial::kTopicId;
     added.partition = 1;
     if (adds_partition) trial.tell("broker-3", added, "orders-1");
     return trial.caveats(Anomaly::kUnstableGroup, {.group = "billing"});
@@ -275,7 +275,7 @@ TEST(StuckClients, an_upgraded_group_misses_a_rebalance_only_if_all_members_are_
     EXPECT_EQ(caveats_of_upgraded("Assigning", true, true), "") << "a downgrade was due";
 }
 
-void replace_static_member(ToldTrial& trial) {
+void replace_static_member(ScriptedTrial& trial) {
     trial.tell("broker-1", model::GroupMemberRemoved{.group = "billing",
                                                      .member = "old",
                                                      .generation = 0,
@@ -285,7 +285,7 @@ void replace_static_member(ToldTrial& trial) {
 /// A static member is replaced after these generations.
 std::string caveats_after_rounds(std::initializer_list<std::string_view> generations,
                                  bool is_cooperative = true) {
-    ToldTrial trial(with_member({.group = "", .is_cooperative = is_cooperative}));
+    ScriptedTrial trial(with_member({.group = "", .is_cooperative = is_cooperative}));
     trial.begin();
     std::int32_t generation = 0;
     for (const std::string_view partitions : generations) {
@@ -306,7 +306,7 @@ TEST(StuckClients, a_static_member_stops_a_cooperative_rebalance_only_between_it
 
 TEST(StuckClients, a_static_member_that_returns_misses_only_the_partitions_that_were_added) {
     for (const bool is_classic : {true, false}) {
-        ToldTrial trial(with_member());
+        ScriptedTrial trial(with_member());
         const auto caveats_in = [&](const char* partition) {
             return trial.caveats(Anomaly::kConsumerBehind,
                                  {.partition = partition, .group = "billing"});
@@ -316,7 +316,7 @@ TEST(StuckClients, a_static_member_that_returns_misses_only_the_partitions_that_
         trial.tell("broker-1", model::MemberAssigned{"billing", "old", 0, 0, "orders-0"});
         model::PartitionChanged added{};
         added.topic = "orders";
-        added.topic_id = ToldTrial::kTopicId;
+        added.topic_id = ScriptedTrial::kTopicId;
         added.partition = 1;
         trial.tell("broker-3", added, "orders-1");
         EXPECT_EQ(caveats_in("orders-1"), "");
@@ -329,7 +329,7 @@ TEST(StuckClients, a_static_member_that_returns_misses_only_the_partitions_that_
 TEST(StuckClients, a_static_member_that_returns_misses_a_topic_only_until_the_next_rebalance) {
     RunConfig setup = with_member();
     setup.consumers.front().topics = {"orders"};
-    ToldTrial trial(std::move(setup));
+    ScriptedTrial trial(std::move(setup));
     const auto caveats = [&] {
         return trial.caveats(Anomaly::kUnstableGroup, {.group = "billing"});
     };
@@ -349,7 +349,7 @@ TEST(StuckClients, a_static_member_that_returns_misses_a_topic_only_until_the_ne
 /// has assigned it orders-0.
 std::string caveats_after_heartbeats(std::initializer_list<std::int32_t> ids,
                                      bool has_taken = false) {
-    ToldTrial trial(with_member());
+    ScriptedTrial trial(with_member());
     trial.begin();
     for (const std::int32_t id : ids) {
         if (id == 0) trial.start("consumer-1");
@@ -379,7 +379,7 @@ RunConfig with_worker() {
     return with_member({.group = ""}, "producer-1");
 }
 
-void fail_batch(ToldTrial& trial, std::string_view error) {
+void fail_batch(ScriptedTrial& trial, std::string_view error) {
     trial.tell("producer-1", model::ProducerBatchFailed{.partition = "orders-0",
                                                         .batch = 1,
                                                         .records = 1,
@@ -388,7 +388,7 @@ void fail_batch(ToldTrial& trial, std::string_view error) {
 }
 
 TEST(StuckClients, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) {
-    ToldTrial trial(with_worker());
+    ScriptedTrial trial(with_worker());
     trial.begin();
     trial.jump_clock("producer-1", sim::Duration::seconds(2000));
     trial.phase(Phase::kHealing);
@@ -400,7 +400,7 @@ TEST(StuckClients, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) 
 
 /// Broker 1 coordinates a transaction that is still open after a wait of that many seconds.
 std::string caveats_after_jump_at(std::string_view broker, std::int64_t waited) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.use_partition("__transaction_state-0");
     trial.begin();
     trial.open_transaction();
@@ -420,7 +420,7 @@ TEST(StuckClients, a_transaction_may_time_out_as_much_later_as_the_clock_has_jum
 /// A group gets its assignment after `assigned`, in a wait of a minute. The clock of its
 /// coordinator has jumped by `jump`.
 std::string caveats_after_late_assignment(sim::Duration jump, sim::Duration assigned) {
-    ToldTrial trial(with_member());
+    ScriptedTrial trial(with_member());
     trial.use_partition("__consumer_offsets-0");
     trial.begin();
     trial.jump_clock("broker-1", jump);
@@ -446,12 +446,12 @@ TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_
     for (const std::int32_t version : {1, 2}) {
         RunConfig setup = with_worker();
         setup.transaction_version = version;
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         trial.begin();
         trial.phase(Phase::kFinalCheck);
         fail_batch(trial, "OUT_OF_ORDER_SEQUENCE_NUMBER");
         EXPECT_EQ(caveats_of_billing(trial), "");
-        trial.tell("broker-1", model::ProducersExpired{1, ToldTrial::kTopicId, {7}});
+        trial.tell("broker-1", model::ProducersExpired{1, ScriptedTrial::kTopicId, {7}});
         EXPECT_EQ(caveats_of_billing(trial),
                   version == 1 ? "repeated-marker-forgotten-producer" : "");
     }
@@ -460,7 +460,7 @@ TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_
 TEST(StuckClients, only_repeated_expiries_of_an_idle_transactional_id_stop_a_worker) {
     RunConfig setup = with_worker();
     setup.producers[0].transactional_id = "pay";
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     const auto change = [&](std::string_view from, std::string_view to) {
         model::TransactionStateChanged changed{};
@@ -489,7 +489,7 @@ TEST(StuckClients, a_producer_may_be_refused_only_for_a_timeout_above_the_maximu
         RunConfig setup = with_worker();
         setup.producers[0].transactional_id = "pay";
         setup.producers[0].transaction_timeout = sim::Duration::seconds(timeout);
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         EXPECT_EQ(caveats_of_billing(trial), "");
         trial.tell("producer-1", model::ProducerFailed{"pay", true, "INVALID_TRANSACTION_TIMEOUT"});
         EXPECT_EQ(caveats_of_billing(trial),

@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "sim/disk/facts.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "sim/disk/events.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -16,7 +16,7 @@ using testing::HasSubstr;
 
 class RecoveryAfterFaults : public testing::Test {
 protected:
-    explicit RecoveryAfterFaults(const char* partition = ToldTrial::kPartition) {
+    explicit RecoveryAfterFaults(const char* partition = ScriptedTrial::kPartition) {
         trial.use_partition(partition);
         trial.begin();
         trial.write(0);
@@ -37,7 +37,7 @@ protected:
 
     /// The pipeline "sums" writes to orders.
     static RunConfig setup() {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.consumers[0].membership = {.group = "sums"};
         setup.pipelines = {
             {.group = "sums", .workers = {"consumer-1"}, .inputs = {}, .output = "orders"}};
@@ -46,7 +46,7 @@ protected:
 
     /// Nobody leads, and broker 1 alone is in the ISR.
     void lose_leader() { trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}}); }
-    ToldTrial trial{setup()};
+    ScriptedTrial trial{setup()};
 };
 
 TEST_F(RecoveryAfterFaults, a_leader_with_an_empty_disk_is_elected_by_the_next_check) {
@@ -92,7 +92,7 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
                                                .epoch = 1,
                                                .offset = 9,
                                                .topic = "orders",
-                                               .topic_id = ToldTrial::kTopicId});
+                                               .topic_id = ScriptedTrial::kTopicId});
     trial.phase(Phase::kHealing);
     trial.healed(true);
     EXPECT_EQ(trial.about(Property::kClusterRecovers).status, Status::kHeld);
@@ -100,10 +100,10 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
 
 TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
     const auto status_with = [](sim::Duration session) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.cluster.heartbeat_interval = sim::Duration::seconds(2);
         setup.cluster.session_timeout = session;
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         trial.begin();
         trial.fault();
         trial.phase(Phase::kHealing);
@@ -142,7 +142,7 @@ TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
 
 TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_records) {
     trial.tell("broker-3", model::FetcherStopped{.broker = model::BrokerId(3),
-                                                 .topic_id = ToldTrial::kTopicId,
+                                                 .topic_id = ScriptedTrial::kTopicId,
                                                  .leader = model::BrokerId(1),
                                                  .leader_epoch = model::LeaderEpoch(0),
                                                  .reason = "OFFSET_OUT_OF_RANGE"});
@@ -158,7 +158,7 @@ TEST_F(RecoveryAfterFaults,
     trial.decide({.isr = {1, 2}});
     trial.write(1, 1, 0, {1, 2});
     EXPECT_EQ(caveats_of_partition(), "");
-    trial.strike_sync("broker-1");
+    trial.fire_at_sync("broker-1");
     trial.flush(1, 2);
     trial.lose_from(1, 2);
     EXPECT_EQ(caveats_of_partition(), "ignored-sync");
@@ -173,17 +173,17 @@ TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_t
     trial.tell("broker-2", model::LogDirectoryFailed{
                                .broker = 2, .path = "/data", .operation = "read", .error = "io"});
     EXPECT_EQ(caveats_of_group(), "too-few-replicas") << "the disk has had no fault";
-    trial.strike_sync("broker-2", "fails");
+    trial.fire_at_sync("broker-2", "fails");
     EXPECT_EQ(caveats_of_group(), "failed-log-directory too-few-replicas");
 }
 
 TEST_F(RecoveryAfterFaults, a_corrupt_file_keeps_a_node_down_only_if_kafka_does_not_repair_it) {
     const auto flip_bit_of = [this](const char* path) {
-        trial.tell("broker-3", sim::DiskFaultStruck{.host = trial.host("broker-3"),
-                                                    .fault = sim::DiskFaultId(1),
-                                                    .path = path,
-                                                    .operation = sim::DiskOperation::kRead,
-                                                    .effect = "rots_bit"});
+        trial.tell("broker-3", sim::DiskFaultFired{.host = trial.host("broker-3"),
+                                                   .fault = sim::DiskFaultId(1),
+                                                   .path = path,
+                                                   .operation = sim::DiskOperation::kRead,
+                                                   .effect = "rots_bit"});
     };
     const auto fail_to_start = [this] {
         trial.start("broker-3");
@@ -219,11 +219,11 @@ TEST_F(RecoveryAfterFaults, a_corrupt_file_explains_only_a_failure_to_use_that_f
     };
     trial.decide({.isr = {1, 2}});
     for (const char* path : {"/data-a/meta.properties", "/data-a/orders-0/partition.metadata"}) {
-        trial.tell("broker-3", sim::DiskFaultStruck{.host = trial.host("broker-3"),
-                                                    .fault = sim::DiskFaultId(1),
-                                                    .path = path,
-                                                    .operation = sim::DiskOperation::kRead,
-                                                    .effect = "rots_bit"});
+        trial.tell("broker-3", sim::DiskFaultFired{.host = trial.host("broker-3"),
+                                                   .fault = sim::DiskFaultId(1),
+                                                   .path = path,
+                                                   .operation = sim::DiskOperation::kRead,
+                                                   .effect = "rots_bit"});
     }
     trial.crash("broker-3");
     EXPECT_EQ(caveats_after(failure_in("/data", "open")), "") << "another directory";
@@ -233,15 +233,15 @@ TEST_F(RecoveryAfterFaults, a_corrupt_file_explains_only_a_failure_to_use_that_f
 }
 
 TEST_F(RecoveryAfterFaults, a_corrupt_metadata_log_explains_a_controller_that_cannot_apply_it) {
-    trial.tell("broker-3", sim::DiskFaultStruck{.host = trial.host("broker-3"),
-                                                .fault = sim::DiskFaultId(1),
-                                                .path = "/data/__cluster_metadata-0/0.log",
-                                                .operation = sim::DiskOperation::kRead,
-                                                .effect = "rots_bit"});
-    const auto caveats_after = [this](bool is_of_metadata) {
+    trial.tell("broker-3", sim::DiskFaultFired{.host = trial.host("broker-3"),
+                                               .fault = sim::DiskFaultId(1),
+                                               .path = "/data/__cluster_metadata-0/0.log",
+                                               .operation = sim::DiskOperation::kRead,
+                                               .effect = "rots_bit"});
+    const auto caveats_after = [this](bool concerns_metadata) {
         trial.start("broker-3");
         trial.tell("broker-3",
-                   model::NodeFailed{.node = 3, .why = "", .is_of_metadata = is_of_metadata});
+                   model::NodeFailed{.node = 3, .why = "", .concerns_metadata = concerns_metadata});
         trial.crash("broker-3");
         return trial.caveats(Anomaly::kNoRecovery, {.node = "broker-3"});
     };
@@ -251,12 +251,12 @@ TEST_F(RecoveryAfterFaults, a_corrupt_metadata_log_explains_a_controller_that_ca
 
 TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that_lack_it) {
     constexpr const char* kLog = "__cluster_metadata-0";
-    const auto log = [&](std::int32_t node) { return ToldLog{node, "", kLog}; };
+    const auto log = [&](std::int32_t node) { return ScriptedReplicaLog{node, "", kLog}; };
     const auto caveats_of = [&](const char* node) {
         return trial.caveats(Anomaly::kNoRecovery, {.node = node});
     };
     for (const std::int32_t node : {1, 2, 3}) {
-        const std::string name = ToldTrial::broker_name(node);
+        const std::string name = ScriptedTrial::broker_name(node);
         trial.tell(name, log(node).loaded({.log_end = node == 3 ? 0 : 2}), kLog);
     }
     trial.tell("broker-1",

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/checkers/properties/transaction/pipeline_script.h"
 
 namespace assize::checkers {
@@ -43,7 +43,7 @@ std::string atomicity_after_end_request(Arrival arrival, std::int64_t second_epo
                                        .correlation_id = 1,
                                        .bytes = 40,
                                        .error = std::nullopt,
-                                       .answers = sim::MessageId(1)},
+                                       .responds_to = sim::MessageId(1)},
                     {});
     }
     script.state({"CompleteCommit", "Ongoing"});
@@ -205,7 +205,7 @@ TEST(TransactionCaveats, a_deleted_topic_explains_only_inputs_that_were_deleted_
 TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_was_acted_on) {
     for (const std::string_view error : {"", "NOT_COORDINATOR"}) {
         constexpr const char* kStates = "__transaction_state-0";
-        ToldTrial trial;
+        ScriptedTrial trial;
         const sim::EventId before = trial.decide({}, kStates);
         trial.open_transaction();
         trial.tell("broker-2", model::TransactionCoordinatorLoaded{kStates, 1, 1, 1});
@@ -224,9 +224,9 @@ TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_w
 std::string caveats_after_verification(std::int32_t next_epoch, bool has_resigned,
                                        const char* partition = "orders-0") {
     constexpr const char* kStates = "__transaction_state-0";
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.transaction_version = 1;
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.decide({}, kStates);
     trial.tell("broker-1", model::TransactionCoordinatorLoaded{kStates, 0, 0, 0});
     trial.open_transaction();
@@ -254,11 +254,11 @@ TEST(TransactionCaveats, only_the_old_state_of_a_replaced_coordinator_explains_a
 /// Broker 1 has a record, its marker and a later record, and compacts the first two. Broker 2 had
 /// copied the first record, and copies the last one.
 std::string caveats_after_compacted_marker(bool has_copied_marker, sim::Duration age) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     const auto append = [&](std::int32_t broker, std::int64_t offset) {
         model::BatchAppended batch{};
         batch.broker = broker;
-        batch.topic_id = ToldTrial::kTopicId;
+        batch.topic_id = ScriptedTrial::kTopicId;
         batch.base = offset;
         batch.end = offset + 1;
         batch.origin = broker == 1 ? model::AppendedBy::kClient : model::AppendedBy::kReplication;
@@ -269,8 +269,8 @@ std::string caveats_after_compacted_marker(bool has_copied_marker, sim::Duration
         const std::string name = "broker-" + std::to_string(broker);
         trial.tell(name, batch);
         if (batch.control)
-            trial.tell(
-                name, model::TxnMarkerAppended{broker, ToldTrial::kTopicId, offset, 7, 0, 0, true});
+            trial.tell(name, model::TxnMarkerAppended{broker, ScriptedTrial::kTopicId, offset, 7, 0,
+                                                      0, true});
     };
     trial.begin();
     for (const std::int64_t offset : {0, 1, 2}) append(1, offset);
@@ -290,7 +290,7 @@ TEST(TransactionCaveats, a_replica_differs_only_if_a_marker_was_compacted_before
     EXPECT_EQ(caveats_after_compacted_marker(false, retention - sim::Duration::seconds(1)), "");
 }
 
-/// Broker 3 applies all metadata in a ToldTrial, and the other brokers apply none.
+/// Broker 3 applies all metadata in a ScriptedTrial, and the other brokers apply none.
 class SkippedMarkerTest : public testing::Test {
 protected:
     SkippedMarkerTest() {
@@ -311,7 +311,7 @@ protected:
         return trial.caveats(Anomaly::kTransactionInvariant,
                              {.partition = partition, .transactional_id = "pay"});
     }
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 TEST_F(SkippedMarkerTest, is_explained_in_the_partition_that_had_no_leader) {

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/invariants/zookeeper/told_znodes.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/invariants/zookeeper/scripted_znodes.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -10,7 +10,7 @@ namespace {
 using namespace sim::literals;
 
 RunConfig usual_with_zookeeper() {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     for (NodeSetup& node : setup.nodes) node.is_voter = false;
     setup.zookeepers = {{1, "zookeeper-1"}};
     return setup;
@@ -36,8 +36,8 @@ protected:
         return trial.caveats_of_loss(0, 0);
     }
 
-    ToldTrial trial{usual_with_zookeeper()};
-    ToldZnodes znodes{[this](const auto& fact) { trial.tell("zookeeper-1", fact); }};
+    ScriptedTrial trial{usual_with_zookeeper()};
+    ScriptedZnodes znodes{[this](const auto& event) { trial.tell("zookeeper-1", event); }};
 };
 
 TEST_F(CaveatsWithZooKeeper, a_controller_that_leaves_a_restarted_broker_in_the_isr_is_wrong) {
@@ -69,7 +69,7 @@ TEST_F(CaveatsWithZooKeeper, an_explained_loss_stays_explained_when_its_topic_is
     trial.lose_from(2, 0);
     change_controller();
     after_election_of_broker_2(1);
-    trial.tell("broker-3", model::TopicDeleted{3, 2, 0, "orders", ToldTrial::kTopicId});
+    trial.tell("broker-3", model::TopicDeleted{3, 2, 0, "orders", ScriptedTrial::kTopicId});
     EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
 }
 
@@ -150,7 +150,7 @@ TEST_F(CaveatsWithZooKeeper, a_replica_that_joins_the_isr_after_its_loss_is_a_st
 }
 
 TEST_F(CaveatsWithZooKeeper, only_a_reassignment_that_drops_the_whole_isr_explains_a_loss) {
-    const auto cancel_with = [&](const ToldZnodes::Brokers& isr, std::int32_t epoch) {
+    const auto cancel_with = [&](const ScriptedZnodes::Brokers& isr, std::int32_t epoch) {
         znodes.reassign({1, 2, 3}, {3});
         znodes.decide(3, epoch, isr);
         znodes.assign({1, 2});
@@ -203,7 +203,7 @@ TEST_F(CaveatsWithZooKeeper, a_topic_id_that_a_broker_dropped_is_not_explained) 
 }
 
 TEST_F(CaveatsWithZooKeeper, only_a_log_that_a_reassignment_created_in_a_deletion_is_explained) {
-    const auto after_refusal = [&] {
+    const auto after_rejection = [&] {
         const auto handle = [&](const char* id, std::string_view error) {
             trial.tell("broker-2",
                        model::LeaderAndIsrHandled{2, 1, "orders", 0, id, 1, 0, 0, {1}, error});
@@ -215,9 +215,9 @@ TEST_F(CaveatsWithZooKeeper, only_a_log_that_a_reassignment_created_in_a_deletio
         return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"});
     };
     znodes.put("/admin/delete_topics/orders").commit(1);
-    EXPECT_EQ(after_refusal(), "");
+    EXPECT_EQ(after_rejection(), "");
     znodes.reassign({1, 2, 3}, {2});
-    EXPECT_EQ(after_refusal(), "reassignment-recreates-deleted-log");
+    EXPECT_EQ(after_rejection(), "reassignment-recreates-deleted-log");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-1"}), "");
     trial.tell("broker-2", model::StopReplicaHandled{2, 1, "orders", 0, -2, true, "NONE"});
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"}), "");
@@ -228,18 +228,18 @@ TEST_F(CaveatsWithZooKeeper, a_removed_log_is_explained_only_if_its_broker_could
         trial.tell("broker-3",
                    model::LeaderAndIsrHandled{3, epoch, "orders", 0, id, 1, 0, 0, {1}, error});
     };
-    const auto after_refusal = [&](std::int32_t controller_epoch) {
+    const auto after_rejection = [&](std::int32_t controller_epoch) {
         trial.tell("broker-2", model::StopReplicaHandled{2, 1, "orders", 0, -2, true, "NONE"});
         handle("new", controller_epoch, "INCONSISTENT_TOPIC_ID");
         return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"});
     };
     handle("orders-id", 1, "NONE");
     znodes.put("/admin/delete_topics/orders").commit(1);
-    EXPECT_EQ(after_refusal(2), "");  // The replica is still in the assignment.
+    EXPECT_EQ(after_rejection(2), "");  // The replica is still in the assignment.
     znodes.decide(1, 1, {1, 2});
     znodes.assign({1, 2});
-    EXPECT_EQ(after_refusal(1), "");
-    EXPECT_EQ(after_refusal(2), "removed-replica-keeps-log");
+    EXPECT_EQ(after_rejection(1), "");
+    EXPECT_EQ(after_rejection(2), "removed-replica-keeps-log");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-1"}), "");
 }
 
@@ -271,7 +271,7 @@ TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_
         using model::BrokerId;
         znodes.decide(1, epoch, {1, 2, 3});
         trial.tell("broker-1", model::BecameLeader{BrokerId(1),
-                                                   ToldTrial::kTopicId,
+                                                   ScriptedTrial::kTopicId,
                                                    model::LeaderEpoch(epoch),
                                                    model::PartitionEpoch(epoch),
                                                    model::Offset(epoch),
@@ -289,23 +289,23 @@ TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_
 }
 
 TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_explains_a_broker) {
-    const auto after_refusal_of = [&](std::int32_t broker, std::int64_t own_session) {
+    const auto after_rejection_of = [&](std::int32_t broker, std::int64_t own_session) {
         const std::string name = "broker-" + std::to_string(broker);
         trial.tell(name, model::ZkClientStateChanged{own_session, "connected", std::nullopt});
         trial.tell(name, model::BrokerRegistrationFailed{broker, "", "NODEEXISTS"});
         return trial.caveats(Anomaly::kNoRecovery, {.node = name});
     };
     trial.tell("broker-2", model::BrokerZnodeCreated{2, 7, 2});
-    EXPECT_EQ(after_refusal_of(1, 9), "");
-    EXPECT_EQ(after_refusal_of(2, 2), "");
-    EXPECT_EQ(after_refusal_of(3, 3), "registration-blocked-by-own-session");
+    EXPECT_EQ(after_rejection_of(1, 9), "");
+    EXPECT_EQ(after_rejection_of(2, 2), "");
+    EXPECT_EQ(after_rejection_of(3, 3), "registration-blocked-by-own-session");
 }
 
 TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {
     RunConfig setup = usual_with_zookeeper();
     setup.consumers[0].membership = {.group = "billing", .offsets_in_zookeeper = true};
-    ToldTrial trial(setup);
-    ToldZnodes znodes([&](const auto& fact) { trial.tell("zookeeper-1", fact); });
+    ScriptedTrial trial(setup);
+    ScriptedZnodes znodes([&](const auto& event) { trial.tell("zookeeper-1", event); });
     znodes.open(1);
     std::string path;
     for (const char* part : {"/consumers", "/billing", "/offsets", "/orders"})
@@ -313,13 +313,13 @@ TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {
     for (const char* offset : {"5", "3"}) znodes.put(path + "/0", offset).commit(1);
     EXPECT_EQ(trial.status(Property::kCommitMonotonic), "violated");
     EXPECT_EQ(trial.about(Property::kCommitMonotonic).exposure.at("offsets_committed"), 2);
-    EXPECT_EQ(trial.about(Property::kAtLeastOnce).promise, Promise::kPromised);
+    EXPECT_EQ(trial.about(Property::kAtLeastOnce).guaranteed, Guaranteed::kYes);
 }
 
 TEST(CaveatsOfKraft, explain_nothing_with_zookeeper) {
     RunConfig setup = usual_with_zookeeper();
     setup.cluster.heartbeat_interval = 1000_s;
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
 }
 

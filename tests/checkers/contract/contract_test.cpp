@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -38,85 +38,85 @@ const std::vector<Row> kTable = {
     {"acks=0, retries=0", producer(0, 0, 1, false), false, true, true},
 };
 
-bool is_promised(const Contract& contract, Property property) {
-    return contract.of(property).promise == Promise::kPromised;
+bool is_guaranteed(const Contract& contract, Property property) {
+    return contract.of(property).guaranteed == Guaranteed::kYes;
 }
 
 TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
     for (const Row& row : kTable) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.producers = {row.producer};
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         const Contract& contract = trial.judge().contract();
-        EXPECT_EQ(is_promised(contract, Property::kAckedSurvives), row.survives) << row.what;
-        EXPECT_EQ(is_promised(contract, Property::kAtLeastOnce), row.survives) << row.what;
-        EXPECT_EQ(is_promised(contract, Property::kAtMostOnce), row.once) << row.what;
-        EXPECT_EQ(is_promised(contract, Property::kExactlyOnce), row.survives && row.once)
+        EXPECT_EQ(is_guaranteed(contract, Property::kAckedSurvives), row.survives) << row.what;
+        EXPECT_EQ(is_guaranteed(contract, Property::kAtLeastOnce), row.survives) << row.what;
+        EXPECT_EQ(is_guaranteed(contract, Property::kAtMostOnce), row.once) << row.what;
+        EXPECT_EQ(is_guaranteed(contract, Property::kExactlyOnce), row.survives && row.once)
             << row.what;
-        EXPECT_EQ(is_promised(contract, Property::kOrderProducer), row.in_order) << row.what;
-        EXPECT_EQ(is_promised(contract, Property::kOrderKey), row.in_order) << row.what;
+        EXPECT_EQ(is_guaranteed(contract, Property::kOrderProducer), row.in_order) << row.what;
+        EXPECT_EQ(is_guaranteed(contract, Property::kOrderKey), row.in_order) << row.what;
     }
 }
 
 TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
     for (const Row& row : kTable) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.producers = {row.producer};
         setup.topics[0].unclean_leader_election = true;
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         for (const Property name :
              {Property::kNoPhantom, Property::kOrderPartition, Property::kLogIntegrity,
               Property::kLogMatching, Property::kHighWatermark, Property::kLeaderCompleteness,
               Property::kOneLeaderPerEpoch, Property::kMetadataDurable, Property::kSendsEnd,
               Property::kProducerSequence, Property::kBrokerLifecycle, Property::kQuorumProtocol}) {
-            EXPECT_TRUE(is_promised(trial.judge().contract(), name))
+            EXPECT_TRUE(is_guaranteed(trial.judge().contract(), name))
                 << to_string(name) << ", " << row.what;
         }
     }
 }
 
 TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers = {producer(1, 9, 5, false), producer(-1, 9, 5, false)};
     setup.producers[1].name = "producer-2";
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     const Contract& contract = trial.judge().contract();
-    EXPECT_TRUE(is_promised(contract, Property::kAckedSurvives));
+    EXPECT_TRUE(is_guaranteed(contract, Property::kAckedSurvives));
     Violation lost{Anomaly::kLostWrite, {}, sim::EventId(1), nullptr};
     for (const ProducerSetup& each : setup.producers) {
         lost.producer = each.name;
-        EXPECT_EQ(contract.of(Property::kAckedSurvives, lost).is_promised(), each.acks == -1);
+        EXPECT_EQ(contract.of(Property::kAckedSurvives, lost).is_guaranteed(), each.acks == -1);
     }
 }
 
 TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.phase(model::Phase::kFaults);
-    EXPECT_FALSE(is_promised(trial.judge().contract(), Property::kClusterRecovers));
-    EXPECT_FALSE(is_promised(trial.judge().contract(), Property::kConsumersCatchUp));
+    EXPECT_FALSE(is_guaranteed(trial.judge().contract(), Property::kClusterRecovers));
+    EXPECT_FALSE(is_guaranteed(trial.judge().contract(), Property::kConsumersCatchUp));
     trial.phase(model::Phase::kHealing);
-    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kClusterRecovers));
-    EXPECT_TRUE(is_promised(trial.judge().contract(), Property::kConsumersCatchUp));
+    EXPECT_TRUE(is_guaranteed(trial.judge().contract(), Property::kClusterRecovers));
+    EXPECT_TRUE(is_guaranteed(trial.judge().contract(), Property::kConsumersCatchUp));
 }
 
 // --- Faults.
 
 TEST(Contract, faults_change_no_promise) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers = {{.name = "producer-1", .retries = 0}};
     setup.nodes[1].is_voter = setup.nodes[2].is_voter = false;
-    ToldTrial faulty(setup), quiet(setup);
+    ScriptedTrial faulty(setup), quiet(setup);
     for (const char* name : {"broker-1", "broker-2", "broker-3"}) faulty.lose_power(name);
     faulty.damage_message("broker-1", "broker-2");
     faulty.tell("producer-1",
                 model::ProducerBatchSplit{.partition = "orders-0", .batch = 1, .records = 2});
     for (const auto& each : quiet.finish().properties) {
         const Property property = find_property(each.name)->property;
-        EXPECT_EQ(faulty.judge().contract().of(property).promise,
-                  quiet.judge().contract().of(property).promise)
+        EXPECT_EQ(faulty.judge().contract().of(property).guaranteed,
+                  quiet.judge().contract().of(property).guaranteed)
             << each.name;
     }
-    EXPECT_TRUE(is_promised(faulty.judge().contract(), Property::kMetadataDurable));
+    EXPECT_TRUE(is_guaranteed(faulty.judge().contract(), Property::kMetadataDurable));
 }
 
 }  // namespace

@@ -6,8 +6,8 @@
 #include <type_traits>
 #include <vector>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 namespace {
@@ -32,9 +32,9 @@ protected:
         router.add(deletions_and_world);
     }
     void on_event(const sim::Event& event) override { router.on_event(event); }
-    template <class Fact>
-    void tell(const Fact& fact) {
-        trace.emit(sim::Instant::origin(), std::nullopt, fact, {.changed = sim::Changed::kYes});
+    template <class Payload>
+    void tell(const Payload& event) {
+        trace.emit(sim::Instant::origin(), std::nullopt, event, {.changed = sim::Changed::kYes});
     }
 
     sim::Trace trace;
@@ -59,7 +59,7 @@ TEST_F(RouterTest, gives_checkers_the_facts_that_they_list_in_the_order_in_which
 }
 
 TEST(EventOf, can_be_handed_only_to_parts_whose_facts_it_lists) {
-    using Whole = EventOfAll<EventOf<sim::HostBooted, model::TopicDeleted>, model::RpcFacts>;
+    using Whole = EventOfAll<EventOf<sim::HostBooted, model::TopicDeleted>, model::RpcEvents>;
     static_assert(Whole::kLists<sim::HostBooted> && Whole::kLists<model::MessageSent>);
     static_assert(std::is_convertible_v<Whole, EventOf<model::TopicDeleted>>);
     static_assert(!std::is_convertible_v<Whole, EventOf<model::TopicCreated>>);

@@ -439,20 +439,20 @@ TEST(Contract, what_was_not_promised_is_no_anomaly) {
 }
 
 TEST(Contract, the_configuration_is_read_as_kafka_does_and_mistakes_are_reported) {
-    const auto refusal = [](const std::string& text) {
+    const auto rejection = [](const std::string& text) {
         std::istringstream stream(text);
         const auto contract = read_contract(stream);
         if (contract) return std::string("read");
         return fmt::format("{}:{}: {}", contract.error().place.line, contract.error().place.column,
                            contract.error().what);
     };
-    EXPECT_EQ(refusal("# producer\nbootstrap.servers=b1:9092\nacks = all\n\n"), "read");
-    EXPECT_EQ(refusal("ack=1"), "1:1: unknown key 'ack' (did you mean acks?)");
-    EXPECT_EQ(refusal("acks=2"), "1:6: acks is '2', expected one of 0, 1, all, -1");
-    EXPECT_EQ(refusal("acks=1\nacks=1"), "2:1: acks a second time");
-    EXPECT_EQ(refusal("acks"), "1:1: expected key=value");
-    EXPECT_EQ(refusal("retries=-1"), "1:9: retries is '-1', expected a number from 0 on");
-    EXPECT_EQ(refusal("acks=1\nenable.idempotence=true"),
+    EXPECT_EQ(rejection("# producer\nbootstrap.servers=b1:9092\nacks = all\n\n"), "read");
+    EXPECT_EQ(rejection("ack=1"), "1:1: unknown key 'ack' (did you mean acks?)");
+    EXPECT_EQ(rejection("acks=2"), "1:6: acks is '2', expected one of 0, 1, all, -1");
+    EXPECT_EQ(rejection("acks=1\nacks=1"), "2:1: acks a second time");
+    EXPECT_EQ(rejection("acks"), "1:1: expected key=value");
+    EXPECT_EQ(rejection("retries=-1"), "1:9: retries is '-1', expected a number from 0 on");
+    EXPECT_EQ(rejection("acks=1\nenable.idempotence=true"),
               "2:20: enable.idempotence needs acks=all, retries, and at most 5 requests in flight");
     EXPECT_FALSE(contract_of("acks=1").enable_idempotence);
     EXPECT_TRUE(contract_of("transactional.id=t").enable_idempotence);

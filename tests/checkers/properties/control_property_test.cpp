@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -27,8 +27,8 @@ public:
     }
 
     template <class F>
-    void tell(std::int32_t node, const F& fact) {
-        trial.tell("broker-" + std::to_string(node), fact, kLog);
+    void tell(std::int32_t node, const F& event) {
+        trial.tell("broker-" + std::to_string(node), event, kLog);
     }
     void start(std::int32_t node) {
         tell(node, KraftStarted{.node = node,
@@ -58,17 +58,17 @@ public:
                                      .reason = KraftReason::kEpochLearned});
     }
     void grant(bool pre_vote, std::int32_t epoch) {
-        tell(2, KraftVoteAnswered{.node = 2,
-                                  .candidate = 1,
-                                  .pre_vote = pre_vote,
-                                  .granted = true,
-                                  .error = 0,
-                                  .epoch = epoch,
-                                  .own_epoch = epoch,
-                                  .candidate_last_epoch = 0,
-                                  .candidate_log_end = 0,
-                                  .own_last_epoch = 0,
-                                  .own_log_end = 0});
+        tell(2, KraftVoteDecided{.node = 2,
+                                 .candidate = 1,
+                                 .pre_vote = pre_vote,
+                                 .granted = true,
+                                 .error = 0,
+                                 .epoch = epoch,
+                                 .own_epoch = epoch,
+                                 .candidate_last_epoch = 0,
+                                 .candidate_log_end = 0,
+                                 .own_last_epoch = 0,
+                                 .own_log_end = 0});
         tell(1,
              KraftElectionWon{
                  .node = 1, .epoch = epoch, .pre_vote = pre_vote, .granted = {1, 2}, .log_end = 0});
@@ -124,7 +124,7 @@ public:
                                    .epoch_begins = {0},
                                    .digest = digest});
     }
-    void answer(std::int64_t end) {
+    void respond(std::int64_t end) {
         tell(1, WriteOperationCompleted{.controller = 1,
                                         .epoch = 1,
                                         .operation = "create_topics",
@@ -169,23 +169,24 @@ public:
                                       .leads = leads});
     }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
-struct ToldQuorum {
+struct ScriptedQuorum {
     const char* what;
     std::function<void(Quorum&)> tell;
 };
 
-void expect_of_quorum(Property property, Status status, const std::vector<ToldQuorum>& histories) {
-    for (const ToldQuorum& told : histories) {
+void expect_of_quorum(Property property, Status status,
+                      const std::vector<ScriptedQuorum>& histories) {
+    for (const ScriptedQuorum& script : histories) {
         Quorum quorum;
-        told.tell(quorum);
+        script.tell(quorum);
         const PropertyVerdict verdict = quorum.trial.about(property);
         EXPECT_EQ(verdict.status, status)
-            << to_string(property) << ": " << told.what << verdict.summary;
-        EXPECT_EQ(verdict.caveat, nullptr) << told.what;
-        EXPECT_EQ(verdict.witness.empty(), status != Status::kViolated) << told.what;
+            << to_string(property) << ": " << script.what << verdict.summary;
+        EXPECT_EQ(verdict.caveat, nullptr) << script.what;
+        EXPECT_EQ(verdict.witness.empty(), status != Status::kViolated) << script.what;
     }
 }
 
@@ -202,7 +203,7 @@ TEST(MetadataDurable, accepts_what_a_majority_has) {
                            q.apply(1, 2);
                            q.apply(3, 1, 8);
                        }},
-                      {"an answer on what is committed", [](Quorum& q) { q.answer(2); }},
+                      {"an answer on what is committed", [](Quorum& q) { q.respond(2); }},
                       {"what is not committed is cut", [](Quorum& q) {
                            q.append(1, 2, AppendedBy::kRaftLeader);
                            q.append(2, 2, AppendedBy::kReplication);
@@ -225,7 +226,7 @@ TEST(MetadataDurable, rejects_what_fewer_have_or_what_differs) {
                            q.apply(2, 2, 8);
                        }},
                       {"applied before it is committed", [](Quorum& q) { q.apply(1, 3); }},
-                      {"answered before it is committed", [](Quorum& q) { q.answer(3); }},
+                      {"answered before it is committed", [](Quorum& q) { q.respond(3); }},
                       {"dropped though known to be committed", [](Quorum& q) {
                            q.commit(2, 2, false);
                            q.cut(2, 2, 1);
@@ -249,7 +250,7 @@ TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost
     quorum.trial.begin();
     quorum.trial.lead(2, 0);
     const auto verdict = quorum.trial.about(Property::kOneLeaderPerEpoch);
-    EXPECT_EQ(verdict.promise, Promise::kPromised);
+    EXPECT_EQ(verdict.guaranteed, Guaranteed::kYes);
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_THAT(verdict.summary, ::testing::HasSubstr("violates the invariant one_quorum_leader"))
         << verdict.summary;

@@ -4,7 +4,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/properties/property.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -18,14 +18,14 @@ protected:
     }
 
     static RunConfig setup(std::int32_t replicas) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.topics.front().replication_factor = replicas;
         return setup;
     }
 
     std::string why() { return trial.about(Property::kAckedSurvives).summary; }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 class UnreadOfOneReplica : public Unread {

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -15,46 +15,46 @@ namespace {
 using namespace model;
 
 /// A history, and what it means for one property.
-struct Told {
+struct Case {
     const char* what;
-    std::function<void(ToldTrial&)> tell;
+    std::function<void(ScriptedTrial&)> tell;
 };
 
-void expect(Property property, Status status, const std::vector<Told>& histories) {
-    for (const Told& told : histories) {
-        ToldTrial trial;
+void expect(Property property, Status status, const std::vector<Case>& histories) {
+    for (const Case& script : histories) {
+        ScriptedTrial trial;
         trial.begin();
-        told.tell(trial);
+        script.tell(trial);
         const PropertyVerdict verdict = trial.about(property);
-        EXPECT_EQ(verdict.status, status) << to_string(property) << ": " << told.what;
-        EXPECT_EQ(verdict.promise, Promise::kPromised) << told.what;
+        EXPECT_EQ(verdict.status, status) << to_string(property) << ": " << script.what;
+        EXPECT_EQ(verdict.guaranteed, Guaranteed::kYes) << script.what;
         if (status != Status::kViolated) continue;
-        EXPECT_EQ(verdict.caveat, nullptr) << told.what;
-        EXPECT_FALSE(verdict.summary.empty()) << told.what;
-        EXPECT_FALSE(verdict.expected.empty()) << told.what;
-        EXPECT_FALSE(verdict.observed.empty()) << told.what;
-        ASSERT_FALSE(verdict.witness.empty()) << told.what;
-        EXPECT_EQ(verdict.witness.back().role, "violated here") << told.what;
-        EXPECT_LE(verdict.witness.size(), 7u) << told.what;
-        EXPECT_FALSE(verdict.subjects.empty()) << told.what;
+        EXPECT_EQ(verdict.caveat, nullptr) << script.what;
+        EXPECT_FALSE(verdict.summary.empty()) << script.what;
+        EXPECT_FALSE(verdict.expected.empty()) << script.what;
+        EXPECT_FALSE(verdict.observed.empty()) << script.what;
+        ASSERT_FALSE(verdict.witness.empty()) << script.what;
+        EXPECT_EQ(verdict.witness.back().role, "violated here") << script.what;
+        EXPECT_LE(verdict.witness.size(), 7u) << script.what;
+        EXPECT_FALSE(verdict.subjects.empty()) << script.what;
     }
 }
 
-void write(ToldTrial& trial, std::int64_t records) {
+void write(ScriptedTrial& trial, std::int64_t records) {
     for (std::int64_t n = 0; n < records; ++n) trial.write(n);
 }
 
-void load_again(ToldTrial& trial, std::int32_t broker, std::int64_t end) {
+void load_again(ScriptedTrial& trial, std::int32_t broker, std::int64_t end) {
     const std::string name = "broker-" + std::to_string(broker);
     trial.crash(name);
     trial.start(name);
     trial.load(broker, end);
 }
 
-void produce_committed(ToldTrial& trial, std::int64_t last, std::int64_t high_watermark,
+void produce_committed(ScriptedTrial& trial, std::int64_t last, std::int64_t high_watermark,
                        std::int32_t in_sync) {
     trial.tell("broker-1", ProduceCommitted{.broker = BrokerId(1),
-                                            .topic_id = ToldTrial::kTopicId,
+                                            .topic_id = ScriptedTrial::kTopicId,
                                             .leader_epoch = LeaderEpoch(0),
                                             .first_offset = Offset(last),
                                             .last_offset = Offset(last),
@@ -63,19 +63,19 @@ void produce_committed(ToldTrial& trial, std::int64_t last, std::int64_t high_wa
                                             .min_isr = 2});
 }
 
-void note_follower(ToldTrial& trial, std::int32_t follower, std::int64_t end) {
+void note_follower(ScriptedTrial& trial, std::int32_t follower, std::int64_t end) {
     trial.tell("broker-1", FollowerStateUpdated{.broker = BrokerId(1),
-                                                .topic_id = ToldTrial::kTopicId,
+                                                .topic_id = ScriptedTrial::kTopicId,
                                                 .leader_epoch = LeaderEpoch(0),
                                                 .follower = BrokerId(follower),
                                                 .broker_epoch = std::nullopt,
                                                 .end_offset = Offset(end)});
 }
 
-void follow(ToldTrial& trial, std::int32_t broker, std::int32_t epoch, std::int32_t leader) {
+void follow(ScriptedTrial& trial, std::int32_t broker, std::int32_t epoch, std::int32_t leader) {
     trial.tell("broker-" + std::to_string(broker),
                BecameFollower{.broker = BrokerId(broker),
-                              .topic_id = ToldTrial::kTopicId,
+                              .topic_id = ScriptedTrial::kTopicId,
                               .leader_epoch = LeaderEpoch(epoch),
                               .partition_epoch = PartitionEpoch(0),
                               .leader = BrokerId(leader),
@@ -84,22 +84,22 @@ void follow(ToldTrial& trial, std::int32_t broker, std::int32_t epoch, std::int3
 
 TEST(LogMatching, accepts_copies_of_what_a_leader_wrote) {
     expect(Property::kLogMatching, Status::kHeld,
-           {{"all have all", [](ToldTrial& t) { write(t, 3); }},
+           {{"all have all", [](ScriptedTrial& t) { write(t, 3); }},
             {"one is behind",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.append(1, 1, 0);
                  t.copy(2, 0, 0);
              }},
             {"a new leader goes on",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.elect(2, 1);
                  t.append(2, 2, 1);
                  t.copy(3, 2, 1);
              }},
             {"what was not committed is cut and replaced",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.append(1, 2, 0);
                  t.elect(2, 1);
@@ -107,12 +107,12 @@ TEST(LogMatching, accepts_copies_of_what_a_leader_wrote) {
                  t.truncate(1, 2);
                  t.copy(1, 2, 1);
              }},
-            {"one begins again from nothing", [](ToldTrial& t) {
+            {"one begins again from nothing", [](ScriptedTrial& t) {
                  write(t, 2);
                  t.wipe("broker-3");
                  t.start("broker-3");
                  t.tell("broker-3", LogCreated{.broker = 3,
-                                               .topic_id = ToldTrial::kTopicId,
+                                               .topic_id = ScriptedTrial::kTopicId,
                                                .log_start = 0,
                                                .path = "orders-0"});
                  t.copy(3, 0, 0);
@@ -121,9 +121,9 @@ TEST(LogMatching, accepts_copies_of_what_a_leader_wrote) {
 }
 
 TEST(LogMatching, rejects_logs_that_part_ways) {
-    const auto copy_other = [](ToldTrial& t, std::int64_t offset, std::uint32_t crc) {
+    const auto copy_other = [](ScriptedTrial& t, std::int64_t offset, std::uint32_t crc) {
         t.tell("broker-2", BatchAppended{.broker = 2,
-                                         .topic_id = ToldTrial::kTopicId,
+                                         .topic_id = ScriptedTrial::kTopicId,
                                          .base = offset,
                                          .end = offset + 1,
                                          .leader_epoch = 0,
@@ -138,19 +138,19 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
     };
     expect(Property::kLogMatching, Status::kViolated,
            {{"other bytes than the leader's",
-             [&](ToldTrial& t) {
+             [&](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  copy_other(t, 0, 77);
              }},
             {"bytes of the record before",
-             [&](ToldTrial& t) {
+             [&](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.append(1, 1, 0);
                  t.copy(2, 0, 0);
                  copy_other(t, 1, 1000);
              }},
             {"the same epoch above another below",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.elect(2, 1);
                  t.append(2, 0, 1);
@@ -159,12 +159,12 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
                  t.copy(2, 1, 2);  // Above its own record of epoch 1.
              }},
             {"a leader that writes one place twice",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 1);
                  t.append(1, 1, 0);
                  t.truncate(1, 1);
                  t.tell("broker-1", BatchAppended{.broker = 1,
-                                                  .topic_id = ToldTrial::kTopicId,
+                                                  .topic_id = ScriptedTrial::kTopicId,
                                                   .base = 1,
                                                   .end = 2,
                                                   .leader_epoch = 0,
@@ -177,7 +177,7 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
                                                   .transactional = false,
                                                   .control = false});
              }},
-            {"a copy of what nobody wrote", [&](ToldTrial& t) {
+            {"a copy of what nobody wrote", [&](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.copy(2, 0, 0);
                  copy_other(t, 1, 1);
@@ -187,29 +187,29 @@ TEST(LogMatching, rejects_logs_that_part_ways) {
 
 TEST(HighWatermark, accepts_one_that_grows_with_what_all_in_sync_have) {
     expect(Property::kHighWatermark, Status::kHeld,
-           {{"step by step", [](ToldTrial& t) { write(t, 3); }},
+           {{"step by step", [](ScriptedTrial& t) { write(t, 3); }},
             {"several at once",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  for (std::int64_t n = 0; n < 3; ++n) t.append(1, n, 0);
                  for (std::int64_t n = 0; n < 3; ++n) t.copy(2, n, 0);
                  for (std::int64_t n = 0; n < 3; ++n) t.copy(3, n, 0);
                  t.high_watermark(1, 3);
              }},
             {"below what all have",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.append(1, 1, 0);
                  for (const std::int32_t broker : {2, 3}) t.copy(broker, 0, 0);
                  t.high_watermark(1, 1);
              }},
             {"who is not in sync may lack it",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.elect(1, 1, {1, 2});
                  t.append(1, 0, 1);
                  t.copy(2, 0, 1);
                  t.high_watermark(1, 1);
              }},
-            {"an answer with enough in sync", [](ToldTrial& t) {
+            {"an answer with enough in sync", [](ScriptedTrial& t) {
                  write(t, 1);
                  produce_committed(t, 0, 1, 3);
              }}});
@@ -218,29 +218,29 @@ TEST(HighWatermark, accepts_one_that_grows_with_what_all_in_sync_have) {
 TEST(HighWatermark, rejects_one_that_runs_ahead_or_back) {
     expect(Property::kHighWatermark, Status::kViolated,
            {{"ahead of one in sync",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.copy(2, 0, 0);
                  t.high_watermark(1, 1);
              }},
             {"ahead of all",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.append(1, 0, 0);
                  t.high_watermark(1, 1);
              }},
             {"back",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.high_watermark(1, 1);
              }},
-            {"beyond the log", [](ToldTrial& t) { t.high_watermark(1, 5); }},
+            {"beyond the log", [](ScriptedTrial& t) { t.high_watermark(1, 5); }},
             {"an answer before the high watermark",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 1);
                  t.append(1, 1, 0);
                  produce_committed(t, 1, 1, 3);
              }},
-            {"an answer with too few in sync", [](ToldTrial& t) {
+            {"an answer with too few in sync", [](ScriptedTrial& t) {
                  write(t, 1);
                  produce_committed(t, 0, 1, 1);
              }}});
@@ -249,31 +249,31 @@ TEST(HighWatermark, rejects_one_that_runs_ahead_or_back) {
 TEST(LeaderCompleteness, accepts_leaders_that_have_what_is_committed) {
     expect(Property::kLeaderCompleteness, Status::kHeld,
            {{"all of it",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.elect(2, 1);
              }},
             {"and more",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.append(1, 2, 0);
                  t.copy(2, 2, 0);
                  t.elect(2, 1);
              }},
             {"none of what is not",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.append(1, 2, 0);
                  t.elect(2, 1);
              }},
             {"one after the other",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.elect(2, 1);
                  t.elect(3, 2);
                  t.elect(1, 3);
              }},
-            {"who only crashed", [](ToldTrial& t) {
+            {"who only crashed", [](ScriptedTrial& t) {
                  write(t, 2);
                  load_again(t, 1, 2);
                  t.elect(1, 1);
@@ -283,19 +283,19 @@ TEST(LeaderCompleteness, accepts_leaders_that_have_what_is_committed) {
 TEST(LeaderCompleteness, rejects_leaders_that_lack_it) {
     expect(Property::kLeaderCompleteness, Status::kViolated,
            {{"the last record",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.truncate(2, 1);
                  t.elect(2, 1);
              }},
             {"all records",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.truncate(2, 0);
                  t.elect(2, 1);
              }},
             {"another in its place",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 1);
                  t.elect(3, 1);
                  t.write(1, 3, 1);
@@ -304,14 +304,14 @@ TEST(LeaderCompleteness, rejects_leaders_that_lack_it) {
                  t.elect(2, 2);
              }},
             {"who lost it with its power, though others did not",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  t.lose_power("broker-2");
                  t.start("broker-2");
                  t.load(2, 1);
                  t.elect(2, 1);
              }},
-            {"one in sync that drops it", [](ToldTrial& t) {
+            {"one in sync that drops it", [](ScriptedTrial& t) {
                  write(t, 2);
                  t.elect(1, 1);
                  t.truncate(3, 1);
@@ -320,19 +320,19 @@ TEST(LeaderCompleteness, rejects_leaders_that_lack_it) {
 
 TEST(OneLeaderPerEpoch, accepts_one_leader_after_the_other) {
     expect(Property::kOneLeaderPerEpoch, Status::kHeld,
-           {{"the first", [](ToldTrial& t) { write(t, 1); }},
+           {{"the first", [](ScriptedTrial& t) { write(t, 1); }},
             {"its successor",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.elect(2, 1);
                  t.append(2, 0, 1);
              }},
             {"an old one that still writes in its own epoch",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.elect(2, 1);
                  t.append(1, 0, 0);
              }},
-            {"the same again in a later epoch", [](ToldTrial& t) { t.elect(1, 1); }},
-            {"followers of the one", [](ToldTrial& t) {
+            {"the same again in a later epoch", [](ScriptedTrial& t) { t.elect(1, 1); }},
+            {"followers of the one", [](ScriptedTrial& t) {
                  follow(t, 2, 0, 1);
                  follow(t, 3, 0, 1);
              }}});
@@ -340,12 +340,13 @@ TEST(OneLeaderPerEpoch, accepts_one_leader_after_the_other) {
 
 TEST(OneLeaderPerEpoch, rejects_two_in_one_epoch_and_epochs_that_go_back) {
     expect(Property::kOneLeaderPerEpoch, Status::kViolated,
-           {{"two that lead", [](ToldTrial& t) { t.lead(2, 0); }},
-            {"two that write", [](ToldTrial& t) { t.append(2, 0, 0); }},
-            {"one that is followed though another leads", [](ToldTrial& t) { follow(t, 3, 0, 2); }},
+           {{"two that lead", [](ScriptedTrial& t) { t.lead(2, 0); }},
+            {"two that write", [](ScriptedTrial& t) { t.append(2, 0, 0); }},
+            {"one that is followed though another leads",
+             [](ScriptedTrial& t) { follow(t, 3, 0, 2); }},
             {"one that follows in the epoch in which it leads",
-             [](ToldTrial& t) { follow(t, 1, 0, 1); }},
-            {"one that goes back to an earlier epoch", [](ToldTrial& t) {
+             [](ScriptedTrial& t) { follow(t, 1, 0, 1); }},
+            {"one that goes back to an earlier epoch", [](ScriptedTrial& t) {
                  t.elect(1, 5);
                  t.lead(1, 4);
              }}});
@@ -354,28 +355,28 @@ TEST(OneLeaderPerEpoch, rejects_two_in_one_epoch_and_epochs_that_go_back) {
 TEST(InSyncReplicas, accepts_leaders_that_know_what_others_have) {
     expect(Property::kInSyncReplicas, Status::kHeld,
            {{"as much as it has",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  follow(t, 2, 0, 1);
                  note_follower(t, 2, 2);
              }},
             {"less than it has",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 2);
                  follow(t, 2, 0, 1);
                  note_follower(t, 2, 1);
              }},
             {"nothing yet",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  follow(t, 2, 0, 1);
                  note_follower(t, 2, 0);
              }},
             {"what a fetch of an earlier epoch said",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  follow(t, 2, 1, 1);
                  note_follower(t, 2, 2);
              }},
-            {"an ISR that shrinks", [](ToldTrial& t) {
+            {"an ISR that shrinks", [](ScriptedTrial& t) {
                  t.decide({.isr = {1, 2}});
                  follow(t, 2, 0, 1);
                  note_follower(t, 2, 0);
@@ -383,43 +384,44 @@ TEST(InSyncReplicas, accepts_leaders_that_know_what_others_have) {
 }
 
 TEST(InSyncReplicas, rejects_what_cannot_be_in_sync) {
-    expect(Property::kInSyncReplicas, Status::kViolated,
-           {{"a follower with less than its leader believes",
-             [](ToldTrial& t) {
-                 follow(t, 2, 0, 1);
-                 note_follower(t, 2, 1);
-             }},
-            {"an ISR beyond the replicas", [](ToldTrial& t) { t.decide({.isr = {1, 4}}); }},
-            {"somebody in ISR and ELR", [](ToldTrial& t) { t.decide({.isr = {1}, .elr = {1}}); }},
-            {"an ELR though enough are in sync",
-             [](ToldTrial& t) { t.decide({.isr = {1, 2}, .elr = {3}}); }},
-            {"a leader that is not in sync", [](ToldTrial& t) { t.decide({.isr = {2, 3}}); }}});
+    expect(
+        Property::kInSyncReplicas, Status::kViolated,
+        {{"a follower with less than its leader believes",
+          [](ScriptedTrial& t) {
+              follow(t, 2, 0, 1);
+              note_follower(t, 2, 1);
+          }},
+         {"an ISR beyond the replicas", [](ScriptedTrial& t) { t.decide({.isr = {1, 4}}); }},
+         {"somebody in ISR and ELR", [](ScriptedTrial& t) { t.decide({.isr = {1}, .elr = {1}}); }},
+         {"an ELR though enough are in sync",
+          [](ScriptedTrial& t) { t.decide({.isr = {1, 2}, .elr = {3}}); }},
+         {"a leader that is not in sync", [](ScriptedTrial& t) { t.decide({.isr = {2, 3}}); }}});
 }
 
 TEST(LogIntegrity, accepts_logs_that_grow_and_come_back) {
     expect(Property::kLogIntegrity, Status::kHeld,
-           {{"one after the other", [](ToldTrial& t) { write(t, 3); }},
+           {{"one after the other", [](ScriptedTrial& t) { write(t, 3); }},
             {"all of it after a crash",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 3);
                  load_again(t, 2, 3);
              }},
             {"less after a loss of power",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 3);
                  t.lose_power("broker-2");
                  t.start("broker-2");
                  t.load(2, 1);
              }},
             {"what was durable after a loss of power",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 3);
                  t.flush(2, 2);
                  t.lose_power("broker-2");
                  t.start("broker-2");
                  t.load(2, 2);
              }},
-            {"epochs that go up", [](ToldTrial& t) {
+            {"epochs that go up", [](ScriptedTrial& t) {
                  write(t, 1);
                  t.elect(2, 3);
                  t.append(2, 1, 3);
@@ -429,27 +431,27 @@ TEST(LogIntegrity, accepts_logs_that_grow_and_come_back) {
 TEST(LogIntegrity, rejects_gaps_and_what_comes_back_wrong) {
     expect(Property::kLogIntegrity, Status::kViolated,
            {{"a gap",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 1);
                  t.append(1, 2, 0);
              }},
             {"an epoch that goes down",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  t.elect(1, 2);
                  t.append(1, 0, 2);
                  t.append(1, 1, 1);
              }},
             {"less after a crash",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 3);
                  load_again(t, 2, 1);
              }},
             {"more than there was",
-             [](ToldTrial& t) {
+             [](ScriptedTrial& t) {
                  write(t, 3);
                  load_again(t, 2, 4);
              }},
-            {"less than was durable", [](ToldTrial& t) {
+            {"less than was durable", [](ScriptedTrial& t) {
                  write(t, 3);
                  t.flush(2, 2);
                  t.lose_power("broker-2");
@@ -459,7 +461,7 @@ TEST(LogIntegrity, rejects_gaps_and_what_comes_back_wrong) {
 }
 
 TEST(WhiteBoxProperty, is_vacuous_when_nothing_puts_it_to_the_test) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     for (const Property property : white_box_properties()) {
         EXPECT_EQ(trial.about(property).status, Status::kVacuous) << to_string(property);
     }
@@ -467,10 +469,10 @@ TEST(WhiteBoxProperty, is_vacuous_when_nothing_puts_it_to_the_test) {
 
 TEST(TimeoutsEnforced, rejects_a_leader_that_keeps_a_lagging_follower) {
     using namespace sim::literals;
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.nodes.front().timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s};
     for (const auto& [lag, status] : {std::pair(1_s, Status::kVacuous), {9_s, Status::kViolated}}) {
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         trial.begin();
         trial.append(1, 0, 0);
         trial.wait(lag);

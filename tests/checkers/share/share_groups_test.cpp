@@ -18,7 +18,7 @@ protected:
             history.log.insert({{"orders-0", offset}, {next(), sim::EventId(1000)}});
     }
     sim::EventId next() { return sim::EventId(++events); }
-    Delivery& deliver(std::int64_t offset, std::int64_t count, Acknowledgement type) {
+    ShareDelivery& deliver(std::int64_t offset, std::int64_t count, Acknowledgement type) {
         group.deliveries.push_back({{"orders-0", offset}, count, next(), type, next()});
         return group.deliveries.back();
     }
@@ -30,13 +30,13 @@ protected:
             note_fired(each);
             if (each.status == Status::kUndecided) text += each.name + " is undecided";
             if (each.status == Status::kViolated)
-                text += each.name + (each.promise == Promise::kNone ? " is not promised" : "");
+                text += each.name + (each.guaranteed == Guaranteed::kNo ? " is not promised" : "");
         }
         return text;
     }
 
     std::uint64_t events = 0;
-    History history;
+    ShareGroupHistory history;
     Group& group = history.groups["queue"] = {.topics = {"orders"}, .starts_at_earliest = true};
 };
 
@@ -51,7 +51,7 @@ TEST_F(ShareHistory, accepts_a_second_delivery_of_a_released_record) {
 
 TEST_F(ShareHistory, rejects_a_delivery_only_after_a_confirmed_acknowledgement) {
     deliver(0, 1, kAccept);
-    Delivery& first = deliver(1, 1, kReject);
+    ShareDelivery& first = deliver(1, 1, kReject);
     deliver(1, 2, kAccept);
     EXPECT_EQ(failures(), "share.no-redelivery");
     first.confirmed.reset();

@@ -182,11 +182,11 @@ TEST(Ledger, a_leader_that_alters_a_batch_says_which_one_it_was) {
     script.lead(1, 0, 0);
     script.send(0);
     script.batch(1, {0});
-    script.append(1, 1, 0, 0, Script::Altered::kAsTold);
+    script.append(1, 1, 0, 0, Script::Altered::kAsReported);
     script.lead(2, 1, 0);
     script.send(1);
     script.batch(2, {1});
-    script.append(2, 2, 0, 1, Script::Altered::kAsTold);
+    script.append(2, 2, 0, 1, Script::Altered::kAsReported);
     const auto& record_index = script.ledger().record_index();
     const auto& written = script.ledger().logs().written();
     ASSERT_EQ(record_index.locations_of({0, 0}).size(), 1u);
@@ -331,7 +331,7 @@ TEST(Ledger, a_long_legal_run_is_held_by_all_that_it_decides) {
         if (!property.name.starts_with("delivery.") && !property.name.starts_with("order."))
             continue;
         EXPECT_EQ(property.status, Status::kHeld) << property.name << " " << property.summary;
-        EXPECT_EQ(property.promise, Promise::kPromised) << property.name;
+        EXPECT_EQ(property.guaranteed, Guaranteed::kYes) << property.name;
     }
     const auto& balance = verdict.find(Property::kExactlyOnce)->exposure;
     EXPECT_EQ(balance.at("sends_at_one_offset"), 2000);

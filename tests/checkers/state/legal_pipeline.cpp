@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "checkers/state/clients/provenance.h"
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 namespace {
@@ -142,14 +142,14 @@ private:
             const std::string key =
                 keys.empty() ? fmt::format("k{}", send % 20) : keys[static_cast<std::size_t>(i)];
             log.records.emplace_back(key, writer.value(send));
-            model::SendInvoked fact{.send = send,
-                                    .topic = std::string_view(log.label).substr(0, 6),
-                                    .partition = log.label.back() - '0',
-                                    .key = key,
-                                    .value = log.records.back().second,
-                                    .acks = -1};
-            if (transaction > 0) fact.transaction = transaction;
-            tell(writer.process, fact, {{"send", name, send, send + 1}});
+            model::SendInvoked event{.send = send,
+                                     .topic = std::string_view(log.label).substr(0, 6),
+                                     .partition = log.label.back() - '0',
+                                     .key = key,
+                                     .value = log.records.back().second,
+                                     .acks = -1};
+            if (transaction > 0) event.transaction = transaction;
+            tell(writer.process, event, {{"send", name, send, send + 1}});
         }
         send_batch(writer, log, transaction, sends);
         for (std::int64_t send = first; send < writer.sends; ++send) {
@@ -190,7 +190,7 @@ private:
 
     void append(PartitionLog& log, std::int64_t count, std::uint32_t crc, const Writer& writer,
                 std::int64_t transaction, bool control) {
-        model::BatchAppended fact{
+        model::BatchAppended event{
             .broker = 1,
             .topic_id = "id",
             .base = log.end,
@@ -205,10 +205,10 @@ private:
             .transactional = transaction > 0,
             .control = control};
         if (transaction > 0) {
-            fact.producer_id = writer.producer_id();
-            fact.producer_epoch = transaction + (control ? 1 : 0);
+            event.producer_id = writer.producer_id();
+            event.producer_epoch = transaction + (control ? 1 : 0);
         }
-        tell(0, fact, {{"records", log.name, log.end, log.end + count}});
+        tell(0, event, {{"records", log.name, log.end, log.end + count}});
         log.end += count;
         if (!control) commit(log);
     }
@@ -296,9 +296,9 @@ private:
     }
 
     template <class F>
-    void tell(std::uint32_t process, const F& fact, const std::vector<sim::Subject>& subjects) {
+    void tell(std::uint32_t process, const F& event, const std::vector<sim::Subject>& subjects) {
         now_ = now_ + sim::Duration::microseconds(1);
-        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, fact,
+        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, event,
                     {.changed = sim::Changed::kYes, .subjects = subjects});
     }
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 
 namespace assize::checkers {
 namespace {
@@ -177,15 +177,15 @@ private:
     }
 
     template <class F>
-    void tell(std::uint32_t process, const F& fact, const std::vector<sim::Subject>& subjects) {
+    void tell(std::uint32_t process, const F& event, const std::vector<sim::Subject>& subjects) {
         now_ = now_ + sim::Duration::microseconds(1);
-        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, fact,
+        trace_.emit(now_, sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, event,
                     {.changed = sim::Changed::kYes, .subjects = subjects});
     }
     template <class F>
     void tell_log(std::uint32_t broker, std::size_t partition, std::int64_t begin, std::int64_t end,
-                  const F& fact) {
-        tell(broker, fact, {{"records", names_[partition], begin, end}});
+                  const F& event) {
+        tell(broker, event, {{"records", names_[partition], begin, end}});
     }
 
     sim::Trace& trace_;

@@ -103,10 +103,10 @@ private:
                                              .error = ""});
         }
     }
-    template <class Fact>
-    void tell(sim::ProcessId process, const Fact& fact,
+    template <class Payload>
+    void tell(sim::ProcessId process, const Payload& event,
               const std::vector<sim::Subject>& about = {}) {
-        trace_.emit(now_, sim::Emitter{process, sim::IncarnationId(1)}, fact,
+        trace_.emit(now_, sim::Emitter{process, sim::IncarnationId(1)}, event,
                     {.changed = sim::Changed::kYes, .subjects = about});
     }
 

@@ -71,17 +71,17 @@ sim::EventId Script::send(std::int64_t number) {
 sim::EventId Script::send(std::int64_t number, const Sending& sending) {
     const std::string value = value_of(number);
     const std::size_t dash = partition_.rfind('-');
-    model::SendInvoked fact{.send = number,
-                            .topic = std::string_view(partition_).substr(0, dash),
-                            .partition = std::nullopt,
-                            .key = sending.key,
-                            .value = value,
-                            .acks = sending.acks,
-                            .is_tombstone = sending.is_tombstone};
-    if (sending.partition_asked) fact.partition = std::atoi(partition_.c_str() + dash + 1);
-    if (transaction_) fact.transaction = transaction_->number;
+    model::SendInvoked event{.send = number,
+                             .topic = std::string_view(partition_).substr(0, dash),
+                             .partition = std::nullopt,
+                             .key = sending.key,
+                             .value = value,
+                             .acks = sending.acks,
+                             .is_tombstone = sending.is_tombstone};
+    if (sending.partition_asked) event.partition = std::atoi(partition_.c_str() + dash + 1);
+    if (transaction_) event.transaction = transaction_->number;
     keys_[{producer_, number}] = sending.key;
-    return tell(producer_, fact, {{"send", trace_.intern(producer_), number, number + 1}});
+    return tell(producer_, event, {{"send", trace_.intern(producer_), number, number + 1}});
 }
 
 sim::EventId Script::batch(std::uint64_t batch, std::vector<std::int64_t> sends) {
@@ -102,31 +102,31 @@ sim::EventId Script::again(std::uint64_t batch, std::string_view error) {
 sim::EventId Script::state_sent(std::uint64_t batch) {
     Batch& of = batch_at(batch);
     of.attempts += 1;
-    model::ProducerBatchSent fact{.partition = partition_,
-                                  .batch = batch,
-                                  .broker = model::BrokerId(receiver_),
-                                  .records = static_cast<std::int32_t>(of.sends.size()),
-                                  .crc = crc_of(batch),
-                                  .attempt = of.attempts,
-                                  .acks = -1,
-                                  .base_sequence = of.sequence};
-    if (of.sequence && identity_) std::tie(fact.producer_id, fact.producer_epoch) = *identity_;
+    model::ProducerBatchSent event{.partition = partition_,
+                                   .batch = batch,
+                                   .broker = model::BrokerId(receiver_),
+                                   .records = static_cast<std::int32_t>(of.sends.size()),
+                                   .crc = crc_of(batch),
+                                   .attempt = of.attempts,
+                                   .acks = -1,
+                                   .base_sequence = of.sequence};
+    if (of.sequence && identity_) std::tie(event.producer_id, event.producer_epoch) = *identity_;
     if (of.sequence && transaction_) {
-        fact.producer_id = transaction_->producer_id;
-        fact.producer_epoch = transaction_->producer_epoch;
+        event.producer_id = transaction_->producer_id;
+        event.producer_epoch = transaction_->producer_epoch;
     }
-    return tell(producer_, fact, sends_in(batch));
+    return tell(producer_, event, sends_in(batch));
 }
 
 sim::EventId Script::ack(std::uint64_t batch, std::optional<std::int64_t> base) {
     const auto sends = batch_at(batch).sends;
-    model::ProducerBatchAcknowledged fact{.partition = partition_,
-                                          .batch = batch,
-                                          .records = static_cast<std::int32_t>(sends.size()),
-                                          .base_offset = std::nullopt,
-                                          .acks = -1};
-    if (base) fact.base_offset = model::Offset(*base);
-    sim::EventId last = tell(producer_, fact, sends_in(batch));
+    model::ProducerBatchAcknowledged event{.partition = partition_,
+                                           .batch = batch,
+                                           .records = static_cast<std::int32_t>(sends.size()),
+                                           .base_offset = std::nullopt,
+                                           .acks = -1};
+    if (base) event.base_offset = model::Offset(*base);
+    sim::EventId last = tell(producer_, event, sends_in(batch));
     for (const std::int64_t send : sends) {
         last = end_send(send, SendOutcome::kOk, base);
         if (base) *base += 1;
@@ -165,15 +165,15 @@ sim::EventId Script::end_send(std::int64_t number, SendOutcome outcome,
 
 sim::EventId Script::create_partition(std::int32_t partition) {
     const std::string topic = partition_.substr(0, partition_.rfind('-'));
-    model::PartitionChanged fact{};
-    fact.topic = topic;
-    fact.topic_id = topic_id_;
-    fact.partition = partition;
-    fact.reason = "test";
-    fact.leader = 1;
-    fact.replicas = fact.isr = {1, 2, 3};
-    fact.min_isr = 2;
-    return tell("controller-1", fact,
+    model::PartitionChanged event{};
+    event.topic = topic;
+    event.topic_id = topic_id_;
+    event.partition = partition;
+    event.reason = "test";
+    event.leader = 1;
+    event.replicas = event.isr = {1, 2, 3};
+    event.min_isr = 2;
+    return tell("controller-1", event,
                 {{"leader_epoch", trace_.intern(fmt::format("{}-{}", topic, partition)), 0, 1}});
 }
 
@@ -182,12 +182,12 @@ void Script::apply_metadata(std::int64_t offset) {
 }
 
 sim::EventId Script::recreate_topic() {
-    const model::TopicDeleted fact{.controller = 1,
-                                   .epoch = 1,
-                                   .offset = 9,
-                                   .topic = partition_.substr(0, partition_.rfind('-')),
-                                   .topic_id = topic_id_};
-    tell("controller-1", fact, {});
+    const model::TopicDeleted event{.controller = 1,
+                                    .epoch = 1,
+                                    .offset = 9,
+                                    .topic = partition_.substr(0, partition_.rfind('-')),
+                                    .topic_id = topic_id_};
+    tell("controller-1", event, {});
     topic_id_ += "-again";
     return lead(1, 0, 0);
 }
@@ -209,16 +209,16 @@ sim::EventId Script::append(std::int32_t broker, std::uint64_t batch, std::int64
                             std::int32_t epoch, Altered altered) {
     const auto count = static_cast<std::int64_t>(batch_at(batch).sends.size());
     const std::uint32_t crc = crc_of(batch) + (altered == Altered::kNo ? 0 : 77);
-    model::BatchAppended fact = log_of(broker).appended({base, base + count, epoch, crc});
-    fact.base_sequence = batch_at(batch).sequence;
-    if (altered == Altered::kAsTold) fact.sent_crc = crc_of(batch);
-    if (identity_) std::tie(fact.producer_id, fact.producer_epoch) = *identity_;
+    model::BatchAppended event = log_of(broker).appended({base, base + count, epoch, crc});
+    event.base_sequence = batch_at(batch).sequence;
+    if (altered == Altered::kAsReported) event.sent_crc = crc_of(batch);
+    if (identity_) std::tie(event.producer_id, event.producer_epoch) = *identity_;
     if (transaction_) {
-        fact.producer_id = transaction_->producer_id;
-        fact.producer_epoch = transaction_->producer_epoch;
-        fact.transactional = true;
+        event.producer_id = transaction_->producer_id;
+        event.producer_epoch = transaction_->producer_epoch;
+        event.transactional = true;
     }
-    return tell_log(broker, fact);
+    return tell_log(broker, event);
 }
 
 sim::EventId Script::copy(std::int32_t broker, std::uint64_t batch, std::int64_t base,
@@ -229,10 +229,10 @@ sim::EventId Script::copy(std::int32_t broker, std::uint64_t batch, std::int64_t
 }
 
 sim::EventId Script::control(std::int32_t broker, std::int64_t offset) {
-    model::BatchAppended fact =
+    model::BatchAppended event =
         log_of(broker).appended({offset, offset + 1, 0, 5}, model::AppendedBy::kCoordinator);
-    fact.transactional = fact.control = true;
-    return tell_log(broker, fact);
+    event.transactional = event.control = true;
+    return tell_log(broker, event);
 }
 
 sim::EventId Script::high_watermark(std::int32_t broker, std::int64_t to) {
@@ -293,17 +293,17 @@ void Script::elect_uncleanly_in(std::string partition) {
 
 /// The controller makes a broker the leader and the only member of the ISR.
 void Script::decide_alone(std::int32_t broker, std::int32_t epoch) {
-    model::PartitionChanged fact{};
-    fact.offset = fact.leader_epoch = fact.partition_epoch = epoch;
-    fact.topic = partition_.substr(0, partition_.rfind('-'));
-    fact.topic_id = topic_id_;
-    fact.partition = partition_.back() - '0';
-    fact.leader = broker;
-    fact.leader_elected = true;
-    fact.replicas = {1, 2};
-    fact.isr = {broker};
-    fact.min_isr = 1;
-    tell_log(3, fact);
+    model::PartitionChanged event{};
+    event.offset = event.leader_epoch = event.partition_epoch = epoch;
+    event.topic = partition_.substr(0, partition_.rfind('-'));
+    event.topic_id = topic_id_;
+    event.partition = partition_.back() - '0';
+    event.leader = broker;
+    event.leader_elected = true;
+    event.replicas = {1, 2};
+    event.isr = {broker};
+    event.min_isr = 1;
+    tell_log(3, event);
     apply_metadata(epoch);
 }
 

@@ -84,8 +84,8 @@ public:
 
     sim::EventId lead(std::int32_t broker, std::int32_t epoch, std::int64_t log_end);
     /// kSilently: with a checksum that the producer does not know, and no word of that which it
-    /// does, which kAsTold has.
-    enum class Altered : std::uint8_t { kNo, kAsTold, kSilently };
+    /// does, which kAsReported has.
+    enum class Altered : std::uint8_t { kNo, kAsReported, kSilently };
     sim::EventId append(std::int32_t broker, std::uint64_t batch, std::int64_t base,
                         std::int32_t epoch = 0, Altered altered = Altered::kNo);
     sim::EventId copy(std::int32_t broker, std::uint64_t batch, std::int64_t base,
@@ -132,13 +132,13 @@ public:
     /// The records that groups processed, repeated and skipped. Nothing may be told afterwards.
     const std::vector<GroupSummary>& groups() { return finish().groups; }
 
-    /// A fact of a process, a millisecond after the last one.
+    /// An event of a process, a millisecond after the last one.
     template <class F>
-    sim::EventId tell(std::string_view name, const F& fact,
+    sim::EventId tell(std::string_view name, const F& event,
                       const std::vector<sim::Subject>& subjects,
                       std::optional<sim::MessageId> message = std::nullopt) {
         return tell_about(
-            name, fact, {.changed = sim::Changed::kYes, .subjects = subjects, .message = message});
+            name, event, {.changed = sim::Changed::kYes, .subjects = subjects, .message = message});
     }
 
 protected:

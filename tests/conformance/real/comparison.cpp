@@ -15,7 +15,7 @@ namespace assize::conformance {
 namespace {
 
 constexpr std::int64_t kSettlesMs = 100;
-constexpr std::int64_t kAnswersWithinMs = 2000;
+constexpr std::int64_t kRespondsWithinMs = 2000;
 constexpr std::string_view kMark = ".r-";  // Begins the suffix of each play.
 
 std::string api_of(const Script& script, const Step& step) {
@@ -42,9 +42,9 @@ std::string kind_of(const std::string& api, const Difference& difference) {
 }
 
 /// Removes the topics, groups and transactions of other plays from the lists of an answer.
-void drop_foreign(Json& answer, const std::string& suffix) {
-    if (!answer.is_object()) return;
-    for (Json& list : answer) {
+void drop_foreign(Json& response, const std::string& suffix) {
+    if (!response.is_object()) return;
+    for (Json& list : response) {
         if (!list.is_array()) continue;
         std::erase_if(list.get_ref<Json::array_t&>(), [&](const Json& element) {
             const std::string text = to_line(element);
@@ -59,7 +59,7 @@ Step paced(Step step, Pace pace) {
     if (step.has("wait_ms")) step.keys["wait_ms"] = kSettlesMs * percent / 100;
     if (!step.has("until")) {
         const bool is_waiting = step.keys["answer"] == "none";
-        step.keys["within_ms"] = (is_waiting ? kSettlesMs : kAnswersWithinMs) * percent / 100;
+        step.keys["within_ms"] = (is_waiting ? kSettlesMs : kRespondsWithinMs) * percent / 100;
     }
     return step;
 }
@@ -72,8 +72,8 @@ BothTargets::BothTargets(const Json& rules, NodeAddress node, std::uint32_t firs
 bool BothTargets::is_ready() const {
     SocketCluster node(node_);
     Bindings bindings;
-    const auto told = Player(node, {}, bindings).take({0, {{"ask", "ApiVersions"}, {"v", 0}}});
-    return told && told->is_object();
+    const auto reported = Player(node, {}, bindings).take({0, {{"ask", "ApiVersions"}, {"v", 0}}});
+    return reported && reported->is_object();
 }
 
 Script BothTargets::prepared(const Script& script, const std::string& suffix) const {
@@ -107,13 +107,13 @@ std::optional<Divergence> BothTargets::compare(const Script& script, Pace pace) 
     Bindings bindings;
     Player player(node, whole.cluster, bindings);
     for (std::size_t at = 0; at < whole.steps.size() && !found; ++at) {
-        auto told = player.take(paced(of_model->steps[at], pace));
-        if (!told) break;
-        drop_foreign(*told, suffix);
-        const auto all = differences(*told, of_model->steps[at].keys["answer"]);
-        whole.steps[at].keys["answer"] = std::move(*told);
+        auto reported = player.take(paced(of_model->steps[at], pace));
+        if (!reported) break;
+        drop_foreign(*reported, suffix);
+        const auto all = differences(*reported, of_model->steps[at].keys["answer"]);
+        whole.steps[at].keys["answer"] = std::move(*reported);
         if (at < first) continue;
-        ++answers_;
+        ++responses_;
         if (all.empty()) continue;
         // The other fields of an answer follow from its error.
         const auto code = std::ranges::find_if(
@@ -133,7 +133,7 @@ void BothTargets::delete_topics() const {
     Player player(node, {}, bindings);
     const auto listed = player.take({0, {{"ask", "Metadata"}, {"v", 0}}});
     if (!listed || !listed->is_object()) return;
-    Json body{{"topicNames", Json::array()}, {"timeoutMs", kAnswersWithinMs}};
+    Json body{{"topicNames", Json::array()}, {"timeoutMs", kRespondsWithinMs}};
     for (const Json& topic : listed->at("topics")) {
         if (as_text(topic["name"]).find(kMark) != std::string::npos)
             body["topicNames"].push_back(topic["name"]);

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "tests/conformance/answers.h"
 #include "tests/conformance/real/socket_cluster.h"
+#include "tests/conformance/responses.h"
 #include "tests/conformance/script.h"
 
 namespace assize::conformance {
@@ -42,7 +42,7 @@ public:
     Divergence shrink(Divergence found);
 
     /// Returns the number of answers that compare() has compared.
-    std::size_t answers() const { return answers_; }
+    std::size_t responses() const { return responses_; }
 
 private:
     Script prepared(const Script& script, const std::string& suffix) const;
@@ -55,7 +55,7 @@ private:
     const Json& rules_;
     NodeAddress node_;
     std::uint32_t next_name_;
-    std::size_t answers_ = 0;
+    std::size_t responses_ = 0;
 };
 
 }  // namespace assize::conformance

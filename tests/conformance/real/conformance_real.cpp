@@ -74,7 +74,7 @@ int play_random(const RealOptions& options) {
     if (!node) return fail_with(kNoNode, node.error());
     BothTargets both(rules, node->address, static_cast<std::uint32_t>(os::seed_of_now()));
     std::map<std::string, std::size_t> kinds;  // The number of scripts of each.
-    std::size_t answers = 0;
+    std::size_t responses = 0;
     std::size_t different = 0;
     std::size_t unrepeated = 0;
     bool has_new = false;
@@ -82,9 +82,9 @@ int play_random(const RealOptions& options) {
         const auto script = draw_script(rules, seed);
         if (!script) return fail_with(kBadFile, "requests.json: " + script.error());
         if (!both.is_ready()) return fail_with(kNoNode, "the node does not answer");
-        const std::size_t before = both.answers();
+        const std::size_t before = both.responses();
         auto found = both.compare(*script, Pace::kQuick);
-        answers += both.answers() - before;
+        responses += both.responses() - before;
         if (!found) continue;
         if (!kinds.contains(found->kind)) found = both.confirm(*script);
         ++(found ? different : unrepeated);
@@ -98,7 +98,7 @@ int play_random(const RealOptions& options) {
     fmt::print(
         "{} scripts, {} answers: {} same, {} with a difference that did not repeat, {} "
         "different, of {} kinds\n",
-        options.scripts, answers, options.scripts - different - unrepeated, unrepeated, different,
+        options.scripts, responses, options.scripts - different - unrepeated, unrepeated, different,
         kinds.size());
     return has_new ? kNewDifference : kNothingNew;
 }
@@ -110,7 +110,7 @@ int record_file(const RealOptions& options) {
         return fail_with(kBadFile,
                          fmt::format("{}:{}: {}", options.file, error.line, error.message));
     };
-    const auto script = parse_script(text.str(), Answers::kOptional);
+    const auto script = parse_script(text.str(), Responses::kOptional);
     if (!script) return at_line(script.error());
     const WantedCluster& wanted = script->cluster;
     if (wanted.nodes > 1 || wanted.has_zookeeper || !wanted.features.empty()) {

@@ -136,21 +136,22 @@ Json& RandomRequests::live(const std::string& name) {
 
 void RandomRequests::learn(Json actors, const Json& step) {
     constexpr std::int64_t kMemberIdRequired = 79;
-    const Json& answer = step.at("answer");
-    const std::int64_t error = number_at(answer, "/errorCode", 0);
-    if (!answer.is_object() || (error != 0 && error != kMemberIdRequired)) return;
+    const Json& response = step.at("answer");
+    const std::int64_t error = number_at(response, "/errorCode", 0);
+    if (!response.is_object() || (error != 0 && error != kMemberIdRequired)) return;
     std::swap(actors_, actors);
     const std::string api = as_text(step.at("ask"));
     for (const auto& [name, value] : rules_.at("live").items()) {
         const Json* pointer = find_at(value, "/from/" + api);
-        const Json* told = pointer ? find_at(answer, as_text(*pointer)) : nullptr;
-        if (told && !told->is_null() && *told != "*" && *told != -1) live(name) = *told;
+        const Json* reported = pointer ? find_at(response, as_text(*pointer)) : nullptr;
+        if (reported && !reported->is_null() && *reported != "*" && *reported != -1)
+            live(name) = *reported;
     }
     // Answers do not tell the next sequence, or the next epoch of a fetch session.
     const Json* records =
         find_at(step, "/body/topicData/0/partitionData/0/records/$batches/0/records");
     const std::int64_t offset =
-        number_at(answer, "/responses/0/partitionResponses/0/baseOffset", -1);
+        number_at(response, "/responses/0/partitionResponses/0/baseOffset", -1);
     if (records && offset >= 0) {
         const auto count = static_cast<std::int64_t>(records->size());
         const std::int64_t sequence = number_at(

@@ -38,7 +38,7 @@ public:
             }
         }
         if (!error_.empty()) return sim::Failure(error_);
-        for (const Waiting& each : waiting_) script_.steps.push_back({0, each.answer_to});
+        for (const Waiting& each : waiting_) script_.steps.push_back({0, each.response_to});
         return std::move(script_);
     }
 
@@ -47,21 +47,21 @@ private:
     struct Waiting {
         Json actors;
         Json request;
-        Json answer_to;  // The step that takes its answer.
+        Json response_to;  // The step that takes its answer.
     };
 
     Json take(const Json& keys) {
-        auto told = player_.take({0, keys});
-        if (told) return std::move(*told);
-        error_ = fmt::format("{} in {}", told.error().message, to_line(keys));
+        auto reported = player_.take({0, keys});
+        if (reported) return std::move(*reported);
+        error_ = fmt::format("{} in {}", reported.error().message, to_line(keys));
         return nullptr;
     }
 
     /// Plays a step and adds it to the script. Returns it with its answer.
     Json add(Json keys) {
         script_.steps.push_back({0, keys});
-        Json told = take(keys);
-        keys["answer"] = std::move(told);
+        Json reported = take(keys);
+        keys["answer"] = std::move(reported);
         return keys;
     }
 
@@ -74,25 +74,25 @@ private:
         Json sent{{"send", api}, {"as", name}};
         sent.update(request);
         sent.erase("ask");
-        Json answer_to{{"answer_to", name}, {"within_ms", kWaitingAfterMs}};
-        if (request.contains("bind")) answer_to["bind"] = request["bind"];
-        sent.update(answer_to);
+        Json response_to{{"answer_to", name}, {"within_ms", kWaitingAfterMs}};
+        if (request.contains("bind")) response_to["bind"] = request["bind"];
+        sent.update(response_to);
 
-        const Json told = take(sent);
-        script_.steps.push_back({0, told == "none" ? sent : request});
-        if (told.is_string()) ++connection_;  // It is closed, or busy with this request.
-        request["answer"] = told;
+        const Json reported = take(sent);
+        script_.steps.push_back({0, reported == "none" ? sent : request});
+        if (reported.is_string()) ++connection_;  // It is closed, or busy with this request.
+        request["answer"] = reported;
         requests_.learn(requests_.actors(), request);
-        add_late_answers();
-        if (told == "none") waiting_.push_back({requests_.actors(), request, answer_to});
+        add_late_responses();
+        if (reported == "none") waiting_.push_back({requests_.actors(), request, response_to});
     }
 
-    void add_late_answers() {
+    void add_late_responses() {
         std::erase_if(waiting_, [&](const Waiting& each) {
             Json request = each.request;
-            request["answer"] = take(each.answer_to);
+            request["answer"] = take(each.response_to);
             if (request["answer"] == "none") return false;
-            script_.steps.push_back({0, each.answer_to});
+            script_.steps.push_back({0, each.response_to});
             requests_.learn(each.actors, request);
             return true;
         });

@@ -15,11 +15,11 @@ namespace {
 constexpr const char* kOnlyNode = "broker-1";
 constexpr std::int64_t kListensWithinMs = 300'000;
 
-bool answers_as_broker(SocketCluster& cluster) {
+bool responds_as_broker(SocketCluster& cluster) {
     Bindings bindings;
-    const auto told = Player(cluster, {}, bindings).take({0, {{"ask", "Metadata"}, {"v", 0}}});
+    const auto reported = Player(cluster, {}, bindings).take({0, {{"ask", "Metadata"}, {"v", 0}}});
     cluster.close("c1");
-    return told && find_at(*told, "/brokers/0");
+    return reported && find_at(*reported, "/brokers/0");
 }
 
 }  // namespace
@@ -56,7 +56,7 @@ sim::Result<RealNode, std::string> start_real_node(const std::string& on,
     SocketCluster cluster(address);
     for (const std::int64_t limit_ms = cluster.now_ms() + kListensWithinMs;
          process.is_running() && cluster.now_ms() < limit_ms; cluster.pass(200_ms)) {
-        if (answers_as_broker(cluster)) return RealNode{address, std::move(*nodes)};
+        if (responds_as_broker(cluster)) return RealNode{address, std::move(*nodes)};
     }
     return sim::Failure("the node did not start:\n" + process.end_of_log());
 }

@@ -43,10 +43,10 @@ bool is_about_transactions(wire::ApiKey key) {
 
 /// Returns a response with one entry for each of the request's partitions.
 template <class Response, class Topics, class Make>
-void answer_each(Response& topics, const Topics& asked, Make make) {
+void respond_to_each(Response& topics, const Topics& asked, Make make) {
     for (const auto& topic : asked) {
-        auto& told = topics.emplace_back();
-        make(topic, told);
+        auto& reported = topics.emplace_back();
+        make(topic, reported);
     }
 }
 
@@ -63,7 +63,7 @@ FakeCluster::FakeCluster(std::int32_t brokers, std::uint64_t seed)
             rpc::Server server(
                 {.port = rpc::kBrokerPort, .apis = offered()},
                 [this, id](sim::Fiber& task, const rpc::RequestContext& context,
-                           wire::Reader& body) { return answer(task, id, context, body); });
+                           wire::Reader& body) { return respond(task, id, context, body); });
             server.serve(fiber);
         });
     }
@@ -88,11 +88,11 @@ const std::string* FakeCluster::name_of(const Uuid& id) const {
 /// Adds the leader and its address to the response of a broker that is not the leader (KIP-951).
 template <class Response, class PartitionResponse>
 void FakeCluster::name_leader(const Partition& partition, Response& response,
-                              PartitionResponse& told) const {
+                              PartitionResponse& reported) const {
     const auto leader = brokers_.find(partition.leader);
     if (leader == brokers_.end()) return;
-    told.current_leader.leader_id = partition.leader;
-    told.current_leader.leader_epoch = partition.leader_epoch;
+    reported.current_leader.leader_id = partition.leader;
+    reported.current_leader.leader_epoch = partition.leader_epoch;
     auto& endpoint = response.node_endpoints.emplace_back();
     endpoint.node_id = partition.leader;
     endpoint.host = leader->second->host().name();
@@ -130,8 +130,8 @@ void FakeCluster::append_batch(Partition& partition, wire::Bytes bytes) {
     partition.end = end;
 }
 
-rpc::HandlerResult FakeCluster::answer(sim::Fiber& fiber, std::int32_t broker,
-                                       const rpc::RequestContext& context, wire::Reader& body) {
+rpc::HandlerResult FakeCluster::respond(sim::Fiber& fiber, std::int32_t broker,
+                                        const rpc::RequestContext& context, wire::Reader& body) {
     const std::int16_t version = context.header.api_version;
     if (transactions && is_about_transactions(context.header.api_key)) {
         return transactions(fiber, context, body);
@@ -171,22 +171,22 @@ wire::MetadataResponse FakeCluster::on_metadata(const wire::MetadataRequest& req
             {.node_id = id, .host = process->host().name(), .port = rpc::kBrokerPort.value()});
     }
     for (const auto& asked : *request.topics) {
-        auto& told = response.topics.emplace_back();
-        told.name = asked.name;
+        auto& reported = response.topics.emplace_back();
+        reported.name = asked.name;
         const auto found = topics_.find(*asked.name);
         if (found == topics_.end() || topic_error) {
-            told.error_code = topic_error.value_or(wire::ErrorCode::kUnknownTopicOrPartition);
+            reported.error_code = topic_error.value_or(wire::ErrorCode::kUnknownTopicOrPartition);
             continue;
         }
-        told.topic_id = found->second.id;
+        reported.topic_id = found->second.id;
         for (const Partition& partition : found->second.partitions) {
-            const auto index = static_cast<std::int32_t>(told.partitions.size());
-            told.partitions.push_back({.error_code = partition.leader < 0
-                                                         ? wire::ErrorCode::kLeaderNotAvailable
-                                                         : wire::ErrorCode::kNone,
-                                       .partition_index = index,
-                                       .leader_id = partition.leader,
-                                       .leader_epoch = partition.leader_epoch});
+            const auto index = static_cast<std::int32_t>(reported.partitions.size());
+            reported.partitions.push_back({.error_code = partition.leader < 0
+                                                             ? wire::ErrorCode::kLeaderNotAvailable
+                                                             : wire::ErrorCode::kNone,
+                                           .partition_index = index,
+                                           .leader_id = partition.leader,
+                                           .leader_epoch = partition.leader_epoch});
         }
     }
     return response;
@@ -206,13 +206,13 @@ rpc::HandlerResult FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broke
     fiber.sleep(script.delay);
     wire::ProduceResponse response;
     for (const auto& topic : request.topic_data) {
-        auto& told = response.responses.emplace_back();
-        told.topic_id = topic.topic_id;
-        told.name = topic.name;
+        auto& reported = response.responses.emplace_back();
+        reported.topic_id = topic.topic_id;
+        reported.name = topic.name;
         const std::string* name = topic.name.empty() ? name_of(topic.topic_id) : &topic.name;
         for (const auto& data : topic.partition_data) {
             if (!name) {
-                told.partition_responses.push_back(
+                reported.partition_responses.push_back(
                     {.index = data.index, .error_code = wire::ErrorCode::kUnknownTopicId});
                 continue;
             }
@@ -226,17 +226,17 @@ rpc::HandlerResult FakeCluster::on_produce(sim::Fiber& fiber, std::int32_t broke
                 if (appended) base = *appended;
                 if (!appended && error == wire::ErrorCode::kNone) error = appended.error();
             }
-            told.partition_responses.push_back(
+            reported.partition_responses.push_back(
                 {.index = data.index,
                  .error_code = error,
                  .base_offset = error == wire::ErrorCode::kNone ? base.value() : -1});
             if (error == wire::ErrorCode::kNotLeaderOrFollower) {
-                name_leader(target, response, told.partition_responses.back());
+                name_leader(target, response, reported.partition_responses.back());
             }
         }
     }
     producing_ -= 1;
-    if (script.close) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    if (script.close) return rpc::HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
     if (request.acks == 0) return rpc::HandlerResult::none();
     return rpc::HandlerResult::with(context, response);
 }
@@ -274,30 +274,30 @@ wire::FetchResponse FakeCluster::on_fetch(sim::Fiber& fiber, std::int32_t broker
     }
     bool anything = error.has_value();
     for (const auto& topic : request.topics) {
-        auto& told = response.responses.emplace_back();
-        told.topic_id = topic.topic_id;
+        auto& reported = response.responses.emplace_back();
+        reported.topic_id = topic.topic_id;
         const std::string* name = name_of(topic.topic_id);
         for (const auto& asked : topic.partitions) {
             fetched_partitions += 1;
-            auto& answer = told.partitions.emplace_back();
-            answer.partition_index = asked.partition;
+            auto& reply = reported.partitions.emplace_back();
+            reply.partition_index = asked.partition;
             if (!name) {
-                answer.error_code = wire::ErrorCode::kUnknownTopicId;
+                reply.error_code = wire::ErrorCode::kUnknownTopicId;
                 anything = true;
                 continue;
             }
             const Partition& source = partition(*name, asked.partition);
-            answer.high_watermark = source.end.value();
+            reply.high_watermark = source.end.value();
             const Offset from(asked.fetch_offset);
             if (error) {
-                answer.error_code = *error;
+                reply.error_code = *error;
             } else if (source.leader != broker) {
-                answer.error_code = wire::ErrorCode::kNotLeaderOrFollower;
-                name_leader(source, response, answer);
+                reply.error_code = wire::ErrorCode::kNotLeaderOrFollower;
+                name_leader(source, response, reply);
             } else if (asked.current_leader_epoch != source.leader_epoch) {
-                answer.error_code = wire::ErrorCode::kFencedLeaderEpoch;
+                reply.error_code = wire::ErrorCode::kFencedLeaderEpoch;
             } else if (from < source.start || source.end < from) {
-                answer.error_code = wire::ErrorCode::kOffsetOutOfRange;
+                reply.error_code = wire::ErrorCode::kOffsetOutOfRange;
             } else {
                 std::vector<std::byte> bytes;
                 for (const Batch& batch : source.log) {
@@ -305,10 +305,10 @@ wire::FetchResponse FakeCluster::on_fetch(sim::Fiber& fiber, std::int32_t broker
                     const auto span = batch.bytes.span();
                     bytes.insert(bytes.end(), span.begin(), span.end());
                 }
-                answer.records = wire::Bytes(std::move(bytes));
+                reply.records = wire::Bytes(std::move(bytes));
             }
             anything =
-                anything || answer.error_code != wire::ErrorCode::kNone || !answer.records->empty();
+                anything || reply.error_code != wire::ErrorCode::kNone || !reply.records->empty();
         }
     }
     if (!anything) fiber.sleep(sim::Duration::milliseconds(request.max_wait_ms));
@@ -327,15 +327,15 @@ std::int64_t FakeCluster::offset_at(const Partition& partition, std::int64_t tim
 wire::ListOffsetsResponse FakeCluster::on_list_offsets(
     const wire::ListOffsetsRequest& request) const {
     wire::ListOffsetsResponse response;
-    answer_each(response.topics, request.topics, [this](const auto& topic, auto& told) {
-        told.name = topic.name;
+    respond_to_each(response.topics, request.topics, [this](const auto& topic, auto& reported) {
+        reported.name = topic.name;
         for (const auto& asked : topic.partitions) {
             const Partition& source =
                 topics_.at(topic.name)
                     .partitions.at(static_cast<std::size_t>(asked.partition_index));
-            told.partitions.push_back({.partition_index = asked.partition_index,
-                                       .offset = offset_at(source, asked.timestamp),
-                                       .leader_epoch = source.leader_epoch});
+            reported.partitions.push_back({.partition_index = asked.partition_index,
+                                           .offset = offset_at(source, asked.timestamp),
+                                           .leader_epoch = source.leader_epoch});
         }
     });
     return response;
@@ -344,21 +344,21 @@ wire::ListOffsetsResponse FakeCluster::on_list_offsets(
 wire::OffsetForLeaderEpochResponse FakeCluster::on_epochs(
     const wire::OffsetForLeaderEpochRequest& request) const {
     wire::OffsetForLeaderEpochResponse response;
-    answer_each(response.topics, request.topics, [this](const auto& topic, auto& told) {
-        told.topic = topic.topic;
+    respond_to_each(response.topics, request.topics, [this](const auto& topic, auto& reported) {
+        reported.topic = topic.topic;
         for (const auto& asked : topic.partitions) {
             const Partition& source =
                 topics_.at(topic.topic).partitions.at(static_cast<std::size_t>(asked.partition));
             if (asked.leader_epoch > source.leader_epoch) {  // As Kafka answers an unknown epoch.
-                told.partitions.push_back({.partition = asked.partition});
+                reported.partitions.push_back({.partition = asked.partition});
                 continue;
             }
             const auto over = source.epoch_ends.find(asked.leader_epoch);
-            told.partitions.push_back({.partition = asked.partition,
-                                       .leader_epoch = asked.leader_epoch,
-                                       .end_offset = over != source.epoch_ends.end()
-                                                         ? over->second
-                                                         : source.end.value()});
+            reported.partitions.push_back({.partition = asked.partition,
+                                           .leader_epoch = asked.leader_epoch,
+                                           .end_offset = over != source.epoch_ends.end()
+                                                             ? over->second
+                                                             : source.end.value()});
         }
     });
     return response;

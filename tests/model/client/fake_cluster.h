@@ -76,13 +76,13 @@ public:
 
     sim::Simulation sim;
     sim::Host& client_host;
-    using Answerer =
+    using Responder =
         std::function<rpc::HandlerResult(sim::Fiber&, const rpc::RequestContext&, wire::Reader&)>;
     /// Handles requests about groups, if a test needs them: see fake_coordinator.h.
-    Answerer groups;
+    Responder groups;
     /// Handles requests about transactions, if a test needs them: see fake_transactions.h.
     /// Without it idempotent producers get the producer ids 1, 2, 3...
-    Answerer transactions;
+    Responder transactions;
     std::int64_t producer_ids = 0;                  // Given out so far.
     std::deque<Produce> produce_script;             // For the requests to come, in order.
     std::deque<wire::ErrorCode> fetch_script;       // Errors for the fetches to come.
@@ -103,9 +103,10 @@ private:
 
     const std::string* name_of(const Uuid& id) const;
     template <class Response, class PartitionResponse>
-    void name_leader(const Partition& partition, Response& response, PartitionResponse& told) const;
-    rpc::HandlerResult answer(sim::Fiber& fiber, std::int32_t broker,
-                              const rpc::RequestContext& context, wire::Reader& body);
+    void name_leader(const Partition& partition, Response& response,
+                     PartitionResponse& reported) const;
+    rpc::HandlerResult respond(sim::Fiber& fiber, std::int32_t broker,
+                               const rpc::RequestContext& context, wire::Reader& body);
     wire::MetadataResponse on_metadata(const wire::MetadataRequest& request) const;
     rpc::HandlerResult on_produce(sim::Fiber& fiber, std::int32_t broker,
                                   const rpc::RequestContext& context,

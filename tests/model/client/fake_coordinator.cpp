@@ -8,11 +8,11 @@ namespace assize::model::client {
 
 FakeCoordinator::FakeCoordinator(FakeCluster& cluster) : cluster_(cluster) {
     cluster.groups = [this](sim::Fiber& fiber, const rpc::RequestContext& context,
-                            wire::Reader& body) { return answer(fiber, context, body); };
+                            wire::Reader& body) { return respond(fiber, context, body); };
 }
 
-rpc::HandlerResult FakeCoordinator::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                           wire::Reader& body) {
+rpc::HandlerResult FakeCoordinator::respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                                            wire::Reader& body) {
     if (context.header.api_key == wire::ApiKey::kOffsetCommit) {
         return on_commit(fiber, context, body);
     }
@@ -38,15 +38,15 @@ rpc::HandlerResult FakeCoordinator::on_commit(sim::Fiber& fiber, const rpc::Requ
     fiber.sleep(script.delay);
     wire::OffsetCommitResponse response;
     for (const auto& topic : request.topics) {
-        auto& told = response.topics.emplace_back();
-        told.name = topic.name;
+        auto& reported = response.topics.emplace_back();
+        reported.name = topic.name;
         for (const auto& partition : topic.partitions) {
-            told.partitions.push_back({partition.partition_index, script.error});
+            reported.partitions.push_back({partition.partition_index, script.error});
             if (script.error != wire::ErrorCode::kNone) continue;
             offsets[{topic.name, partition.partition_index}] = partition.committed_offset;
         }
     }
-    if (script.close) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    if (script.close) return rpc::HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
     return rpc::HandlerResult::with(context, response);
 }
 
@@ -57,11 +57,11 @@ rpc::HandlerResult FakeCoordinator::on_fetch(const rpc::RequestContext& context,
     auto& group = response.groups.emplace_back();
     group.group_id = request.groups.front().group_id;
     for (const auto& topic : *request.groups.front().topics) {
-        auto& told = group.topics.emplace_back();
-        told.name = topic.name;
+        auto& reported = group.topics.emplace_back();
+        reported.name = topic.name;
         for (const std::int32_t index : topic.partition_indexes) {
             const auto known = offsets.find({topic.name, index});
-            told.partitions.push_back(
+            reported.partitions.push_back(
                 {.partition_index = index,
                  .committed_offset = known == offsets.end() ? -1 : known->second});
         }

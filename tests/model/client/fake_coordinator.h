@@ -34,8 +34,8 @@ public:
     std::size_t lookups = 0;              // FindCoordinator requests.
 
 private:
-    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                              wire::Reader& body);
+    rpc::HandlerResult respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                               wire::Reader& body);
     rpc::HandlerResult on_commit(sim::Fiber& fiber, const rpc::RequestContext& context,
                                  wire::Reader& body);
     rpc::HandlerResult on_fetch(const rpc::RequestContext& context, wire::Reader& body) const;

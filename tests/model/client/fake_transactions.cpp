@@ -58,7 +58,7 @@ std::string note_of(const wire::EndTxnRequest& request) {
 
 FakeTransactions::FakeTransactions(FakeCluster& cluster) : cluster_(cluster) {
     cluster.transactions = [this](sim::Fiber& fiber, const rpc::RequestContext& context,
-                                  wire::Reader& body) { return answer(fiber, context, body); };
+                                  wire::Reader& body) { return respond(fiber, context, body); };
 }
 
 // Records the request, and responds as the script specifies: `make` completes the response.
@@ -78,12 +78,12 @@ rpc::HandlerResult FakeTransactions::reply(sim::Fiber& fiber, const rpc::Request
     fiber.sleep(script.delay);
     typename Request::Response response;
     make(request, response, script.error);
-    if (script.lose) return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    if (script.lose) return rpc::HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
     return rpc::HandlerResult::with(context, response);
 }
 
-rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                                            wire::Reader& body) {
+rpc::HandlerResult FakeTransactions::respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                                             wire::Reader& body) {
     using wire::ErrorCode;
     switch (context.header.api_key) {
         case wire::ApiKey::kFindCoordinator: return on_find_coordinator(context, body);
@@ -100,10 +100,10 @@ rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::Reques
             return reply<wire::AddPartitionsToTxnRequest>(
                 fiber, context, body, [&](const auto& request, auto& response, ErrorCode error) {
                     for (const auto& topic : request.v3_and_below_topics) {
-                        auto& told = response.results_by_topic_v3_and_below.emplace_back();
-                        told.name = topic.name;
+                        auto& reported = response.results_by_topic_v3_and_below.emplace_back();
+                        reported.name = topic.name;
                         for (const std::int32_t partition : topic.partitions) {
-                            told.results_by_partition.push_back({partition, error});
+                            reported.results_by_partition.push_back({partition, error});
                         }
                     }
                 });
@@ -115,11 +115,11 @@ rpc::HandlerResult FakeTransactions::answer(sim::Fiber& fiber, const rpc::Reques
             return reply<wire::TxnOffsetCommitRequest>(
                 fiber, context, body, [&](const auto& request, auto& response, ErrorCode error) {
                     for (const auto& topic : request.topics) {
-                        auto& told = response.topics.emplace_back();
-                        told.name = topic.name;
-                        told.topic_id = topic.topic_id;
+                        auto& reported = response.topics.emplace_back();
+                        reported.name = topic.name;
+                        reported.topic_id = topic.topic_id;
                         for (const auto& partition : topic.partitions) {
-                            told.partitions.push_back({partition.partition_index, error});
+                            reported.partitions.push_back({partition.partition_index, error});
                         }
                     }
                 });

@@ -35,8 +35,8 @@ public:
     std::vector<std::string> requests;
 
 private:
-    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                              wire::Reader& body);
+    rpc::HandlerResult respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                               wire::Reader& body);
     template <class Request, class Make>
     rpc::HandlerResult reply(sim::Fiber& fiber, const rpc::RequestContext& context,
                              wire::Reader& body, Make make);

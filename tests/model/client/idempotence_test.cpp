@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "model/client/producer.h"
-#include "model/facts/client.h"
-#include "model/facts/transaction_client.h"
+#include "model/events/client.h"
+#include "model/events/transaction_client.h"
 #include "tests/model/client/fake_cluster.h"
 
 namespace assize::model::client {
@@ -58,7 +58,8 @@ Texts numbers_below(int end) {
 class Epochs final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<ProducerIdObtained>()) seen.push_back(fact->producer_epoch);
+        if (const auto* payload = event.as<ProducerIdObtained>())
+            seen.push_back(payload->producer_epoch);
     }
     std::vector<std::int64_t> seen;
 };

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts/client.h"
+#include "model/events/client.h"
 #include "model/wire/murmur2.h"
 #include "tests/model/client/fake_cluster.h"
 
@@ -404,9 +404,9 @@ TEST(Producer, without_memory_the_producer_waits_at_most_max_block) {
         ASSERT_TRUE(producer.send(fiber, record("a")));
         fiber.sleep(100_ms);
         const sim::MonotonicInstant before = fiber.now();
-        const auto refused = producer.send(fiber, record("b"));
-        ASSERT_FALSE(refused);
-        EXPECT_EQ(refused.error().code, wire::ErrorCode::kRequestTimedOut);
+        const auto rejected = producer.send(fiber, record("b"));
+        ASSERT_FALSE(rejected);
+        EXPECT_EQ(rejected.error().code, wire::ErrorCode::kRequestTimedOut);
         EXPECT_EQ(fiber.now() - before, 2_s);
     });
 }

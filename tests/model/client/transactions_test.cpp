@@ -21,7 +21,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-std::string outcome_of(const TransactionResult& result) {
+std::string outcome_of(const TransactionCallResult& result) {
     if (result) return "done";
     return fmt::format("{}: {}", to_string(result.error().kind), to_string(result.error().code));
 }
@@ -71,7 +71,7 @@ public:
             for (;;) {
                 fiber.sleep(1_ms);
                 if (!call_) continue;
-                told_ = call_(fiber, producer);
+                reported_ = call_(fiber, producer);
                 call_ = {};
             }
         });
@@ -83,7 +83,7 @@ public:
         if (verb == "answer") return script(words, {.error = error_named(words.at(2))});
         if (verb == "lose") return script(words, {.lose = true});
         if (verb == "hold") return script(words, {.delay = 1_s * std::stoll(words.at(2))});
-        if (verb == "refuse") return refuse(words);
+        if (verb == "refuse") return reject(words);
         if (verb == "read") {
             return fmt::format("{}",
                                fmt::join(cluster_.values("orders", std::stoi(words.at(1))), " "));
@@ -130,14 +130,14 @@ private:
         coordinator_.scripts[request_named(words.at(1))].push_back(script);
         return "";
     }
-    std::string refuse(const Words& words) {
+    std::string reject(const Words& words) {
         cluster_.produce_script.push_back({.error = error_named(words.at(1)), .append = false});
         return "";
     }
     std::string call(std::function<std::string(sim::Fiber&, Producer&)> call) {
         call_ = std::move(call);
         for (int i = 0; call_ && i < 1000; ++i) cluster_.sim.run_for(200_ms);
-        std::string lines = call_ ? "never returns" : std::exchange(told_, {});
+        std::string lines = call_ ? "never returns" : std::exchange(reported_, {});
         for (const std::string& request : std::exchange(coordinator_.requests, {})) {
             lines += "\n    " + request;
         }
@@ -147,7 +147,7 @@ private:
     FakeCluster cluster_;
     FakeTransactions coordinator_;
     std::function<std::string(sim::Fiber&, Producer&)> call_;
-    std::string told_;
+    std::string reported_;
 };
 
 class Transactions : public testing::TestWithParam<const char*> {};

@@ -50,7 +50,7 @@ protected:
     }
 
     zookeeper::Reply ask_zookeeper(sim::Fiber& fiber, const zookeeper::Request& request) {
-        zookeeper::Client client(fiber, {.servers = cluster_->zookeeper_addresses()});
+        zookeeper::ZooKeeperClient client(fiber, {.servers = cluster_->zookeeper_addresses()});
         client.wait_until_connected(fiber);
         return client.call(fiber, request);
     }
@@ -102,7 +102,7 @@ TEST_F(ClientsWithZooKeeper, a_transaction_commits_its_records_and_offsets) {
         const Offsets offsets = {{kFirstOfOrders, {.offset = Offset(7)}}};
         ASSERT_TRUE(producer.send_offsets_to_transaction(fiber, offsets, {.group_id = "other"}));
         ASSERT_TRUE(producer.commit_transaction(fiber));
-        EXPECT_EQ(*admin.group_offsets(fiber, "other", RequireStable::kYes), offsets);
+        EXPECT_EQ(*admin.group_offsets(fiber, "other", StableOffsets::kYes), offsets);
 
         config::ConsumerConfig config = consumer_config();
         config.isolation_level = config::IsolationLevel::kReadCommitted;

@@ -104,9 +104,9 @@ TEST(ClusterAclsTest, a_controller_judges_an_envelope_by_the_principal_in_it) {
         named.int16(0);
         wire::encode(principal, 0, named);
         const wire::EnvelopeRequest envelope{wire::Bytes(inner.take()), wire::Bytes(named.take())};
-        const auto answer = world.ask("controller-101", envelope, 0, rpc::kControllerPort);
-        if (answer->error_code != wire::ErrorCode::kNone) return answer->error_code;
-        wire::Reader reader(*answer->response_data);
+        const auto response = world.ask("controller-101", envelope, 0, rpc::kControllerPort);
+        if (response->error_code != wire::ErrorCode::kNone) return response->error_code;
+        wire::Reader reader(*response->response_data);
         EXPECT_TRUE(wire::decode_response_header(reader, wire::ApiKey::kCreateAcls, 3));
         return first_error(*wire::decode<wire::CreateAclsResponse>(reader, 3));
     };
@@ -128,7 +128,7 @@ TEST(ClusterAclsTest, a_controller_decides_only_for_super_users_until_it_has_loa
         ASSERT_TRUE(vote);
         EXPECT_EQ(vote->error_code, controllers == 1 ? wire::ErrorCode::kClusterAuthorizationFailed
                                                      : wire::ErrorCode::kUnknownServerError);
-        EXPECT_EQ(world.facts().of("access_decided") > 0, controllers == 1);
+        EXPECT_EQ(world.events().of("access_decided") > 0, controllers == 1);
     }
 }
 

@@ -13,18 +13,18 @@ namespace {
 
 /// Returns the result of an admin request in a cluster of three brokers.
 template <class Act>
-client::AdminError answer_to(const Act& act) {
-    std::optional<client::AdminError> told;
+client::AdminError response_to(const Act& act) {
+    std::optional<client::AdminError> reported;
     ClusterWorld world(ClusterConfig::separate(3, 1));
     EXPECT_TRUE(world.start());
     EXPECT_EQ(world.create_topic("orders", 3, 3), wire::ErrorCode::kNone);
     world.sim().run_for(1_s);
     EXPECT_TRUE(world.outside([&](sim::Fiber& fiber) {
         client::Admin admin(fiber, world.cluster().bootstrap(), config::AdminConfig());
-        const auto answer = act(fiber, admin);
-        if (!answer) told = answer.error();
+        const auto response = act(fiber, admin);
+        if (!response) reported = response.error();
     }));
-    return told.value_or(client::AdminError{wire::ErrorCode::kNone, ""});
+    return reported.value_or(client::AdminError{wire::ErrorCode::kNone, ""});
 }
 
 void expect_names(const std::string& message, const std::vector<std::string>& words) {
@@ -54,7 +54,7 @@ TEST(BadInput, a_cluster_with_a_feature_level_that_there_is_not_is_refused_and_t
 }
 
 TEST(BadInput, a_topic_with_more_replicas_than_brokers_is_refused) {
-    const auto error = answer_to([](sim::Fiber& fiber, client::Admin& admin) {
+    const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
         return admin.create_topic(fiber,
                                   {.name = "many", .partitions = 1, .replication_factor = 4});
     });
@@ -63,7 +63,7 @@ TEST(BadInput, a_topic_with_more_replicas_than_brokers_is_refused) {
 }
 
 TEST(BadInput, a_topic_with_an_unknown_key_is_refused) {
-    const auto error = answer_to([](sim::Fiber& fiber, client::Admin& admin) {
+    const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
         return admin.create_topic(fiber, {.name = "odd",
                                           .partitions = 1,
                                           .replication_factor = 3,
@@ -74,8 +74,8 @@ TEST(BadInput, a_topic_with_an_unknown_key_is_refused) {
 }
 
 TEST(BadInput, a_topic_with_a_value_out_of_range_is_refused) {
-    const auto error = answer_to([](sim::Fiber& fiber, client::Admin& admin) {
-        return admin.alter_config(fiber, client::ConfigResource::kTopic, "orders",
+    const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
+        return admin.alter_config(fiber, client::ConfigTarget::kTopic, "orders",
                                   "min.insync.replicas", "0");
     });
     EXPECT_EQ(error.code, wire::ErrorCode::kInvalidConfig);

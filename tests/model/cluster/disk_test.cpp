@@ -76,7 +76,7 @@ TEST(ClusterDisk, when_a_directory_fails_others_lead_what_is_in_it_and_the_rest_
     EXPECT_TRUE(world.cluster().process("broker-1").alive());
     EXPECT_LT(world.led_by(BrokerId(1)).size(), before.size());
     for (std::int32_t i = 0; i < 6; ++i) EXPECT_TRUE(world.cluster().leader_of({"orders", i})) << i;
-    EXPECT_EQ(world.facts().of("node_failed"), 0u);
+    EXPECT_EQ(world.events().of("node_failed"), 0u);
     for (const auto& partition : world.topic().partitions) EXPECT_GE(partition->isr.size(), 2u);
 }
 
@@ -124,7 +124,7 @@ TEST(ClusterDisk, records_in_a_directory_that_cannot_be_read_at_a_start_come_bac
                                    [](const auto& each) { return each->isr.size() == 3; });
     };
     EXPECT_TRUE(world.until(60_s, all_in_sync));
-    EXPECT_EQ(world.facts().of("log_truncated"), 0u);
+    EXPECT_EQ(world.events().of("log_truncated"), 0u);
 }
 
 // Its directory may have a part of it: a second log would keep the broker from starting.
@@ -158,14 +158,14 @@ TEST(ClusterDisk, a_broker_that_can_tell_no_controller_of_a_failed_directory_end
     world.sim().run_for(25_s);
     EXPECT_TRUE(world.cluster().process("broker-1").alive());
     EXPECT_TRUE(world.until(15_s, [&] { return !world.cluster().process("broker-1").alive(); }));
-    EXPECT_EQ(world.facts().of("node_failed"), 1u);
+    EXPECT_EQ(world.events().of("node_failed"), 1u);
 }
 
 TEST(ClusterDisk, a_node_whose_metadata_log_fails_ends_and_says_so) {
     DiskWorld world(1);
     const auto fault = world.break_directory("broker-2", "/metadata");
     EXPECT_TRUE(world.until(30_s, [&] { return !world.cluster().process("broker-2").alive(); }));
-    EXPECT_EQ(world.facts().of("node_failed"), 1u);
+    EXPECT_EQ(world.events().of("node_failed"), 1u);
 }
 
 }  // namespace

@@ -24,9 +24,9 @@ struct GroupsWorld : ClusterWorld {
         wire::FindCoordinatorRequest request;
         request.key = "readers";
         for (int i = 0; i < 300; ++i) {
-            const auto answer = ask(asked, request, 3);
-            if (answer && answer->error_code == ErrorCode::kNone) {
-                return "broker-" + std::to_string(answer->node_id);
+            const auto response = ask(asked, request, 3);
+            if (response && response->error_code == ErrorCode::kNone) {
+                return "broker-" + std::to_string(response->node_id);
             }
             sim().run_for(100_ms);
         }
@@ -38,9 +38,9 @@ struct GroupsWorld : ClusterWorld {
         request.group_id = "readers";
         request.topics.emplace_back().name = "orders";
         request.topics.back().partitions.push_back({.committed_offset = offset});
-        const auto answer = ask(node, request, 9);
-        if (!answer) return ErrorCode::kNetworkException;
-        return answer->topics.at(0).partitions.at(0).error_code;
+        const auto response = ask(node, request, 9);
+        if (!response) return ErrorCode::kNetworkException;
+        return response->topics.at(0).partitions.at(0).error_code;
     }
 
     std::int64_t fetch(const std::string& node) {
@@ -49,9 +49,9 @@ struct GroupsWorld : ClusterWorld {
         request.groups.emplace_back().group_id = "readers";
         request.groups.back().topics.reset();  // All.
         for (int i = 0; i < 100; ++i) {
-            const auto answer = ask(node, request, 8);
-            if (answer && answer->groups.at(0).error_code == ErrorCode::kNone) {
-                const auto& group = answer->groups.at(0);
+            const auto response = ask(node, request, 8);
+            if (response && response->groups.at(0).error_code == ErrorCode::kNone) {
+                const auto& group = response->groups.at(0);
                 return group.topics.empty() ? -1 : group.topics[0].partitions[0].committed_offset;
             }
             sim().run_for(100_ms);

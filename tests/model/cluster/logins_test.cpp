@@ -38,17 +38,17 @@ ClusterConfig with_logins() {
     return config;
 }
 
-bool is_answered(ClusterWorld& world, const std::string& password) {
-    bool answered = false;
+bool has_response(ClusterWorld& world, const std::string& password) {
+    bool responded = false;
     world.outside([&](sim::Fiber& fiber) {
         rpc::Client client(world.address_of("broker-2"),
                            {.client_id = "test",
                             .security = {.protocol = SecurityProtocol::kSaslPlaintext,
                                          .sasl_mechanism = "SCRAM-SHA-512",
                                          .sasl_jaas_config = jaas_of("node", password)}});
-        answered = client.call(fiber, wire::MetadataRequest(), 12).has_value();
+        responded = client.call(fiber, wire::MetadataRequest(), 12).has_value();
     });
-    return answered;
+    return responded;
 }
 
 /// Returns the time until the broker closes a connection that has sent these bytes.
@@ -69,15 +69,15 @@ sim::Duration time_until_closed(ClusterWorld& world, std::string_view bytes) {
 TEST(ClusterLogins, initial_credentials_work_and_outlast_a_restart_from_snapshots) {
     ClusterWorld world(with_logins());
     ASSERT_TRUE(world.start());
-    EXPECT_TRUE(is_answered(world, "secret-1"));
-    EXPECT_FALSE(is_answered(world, "secret-2"));
+    EXPECT_TRUE(has_response(world, "secret-1"));
+    EXPECT_FALSE(has_response(world, "secret-2"));
     EXPECT_FALSE(world.ask("broker-2", wire::MetadataRequest(), 12));
     world.sim().run_for(5_s);
     for (const std::string& node : world.cluster().names()) world.cluster().crash(node);
     world.sim().run_for(1_s);
     ASSERT_TRUE(world.start());
-    EXPECT_GT(world.facts().of("kraft_snapshot_loaded"), 0U);
-    EXPECT_TRUE(is_answered(world, "secret-1"));
+    EXPECT_GT(world.events().of("kraft_snapshot_loaded"), 0U);
+    EXPECT_TRUE(has_response(world, "secret-1"));
 }
 
 TEST(ClusterLogins, a_bad_or_unfinished_login_ends_its_connection_alone) {
@@ -88,7 +88,7 @@ TEST(ClusterLogins, a_bad_or_unfinished_login_ends_its_connection_alone) {
     ASSERT_TRUE(world.start());
     EXPECT_LT(time_until_closed(world, "\0\x08\0\x01"sv), 1_s);  // Above 512 KiB.
     EXPECT_EQ(time_until_closed(world, "\0\x08\0\0half"sv) / 1_s, 5);
-    EXPECT_TRUE(is_answered(world, "secret-1"));
+    EXPECT_TRUE(has_response(world, "secret-1"));
 }
 
 TEST(ClusterLogins, secure_listeners_of_the_cluster_keep_their_names_and_get_new_addresses) {
@@ -115,7 +115,7 @@ TEST(ClusterLogins, the_described_keys_of_a_broker_have_no_password) {
 }
 
 TEST(ClusterLogins, an_unsupported_setting_is_refused_by_name_and_without_its_password) {
-    const std::tuple<const char*, const char*, const char*> refused[] = {
+    const std::tuple<const char*, const char*, const char*> rejected[] = {
         {"sasl.enabled.mechanisms", "SCRAM-SHA-512,GSSAPI", "GSSAPI (Kerberos"},
         {"listener.name.outer.sasl.enabled.mechanisms", "OAUTHBEARER", "use SCRAM-SHA-256"},
         {"sasl.enabled.mechanisms", "PLAIN", "listener.name.inner.plain.sasl.jaas.config needs"},
@@ -127,7 +127,7 @@ TEST(ClusterLogins, an_unsupported_setting_is_refused_by_name_and_without_its_pa
         {"ssl.principal.mapping.rules", "RULE:(", "RULE:pattern"},
         {"delegation.token.secret.key", "secret", "SCRAM user"},
         {"authorizer.class.name", "kafka.security.authorizer.AclAuthorizer", "StandardAuthorizer"}};
-    for (const auto& [key, value, hint] : refused) {
+    for (const auto& [key, value, hint] : rejected) {
         ClusterConfig config = with_logins();
         config.settings[key] = value;
         const auto error = check(config);
@@ -153,7 +153,7 @@ TEST(ClusterLogins, with_zookeeper_plain_works_and_scram_and_acls_are_refused) {
         {"sasl.jaas.config", R"(M required username="node" password="a" user_node="a";)"}};
     ClusterWorld world(config);
     ASSERT_TRUE(world.start());
-    EXPECT_GT(world.facts().of("login_accepted"), 0U);
+    EXPECT_GT(world.events().of("login_accepted"), 0U);
 
     config.settings["sasl.enabled.mechanisms"] = "PLAIN,SCRAM-SHA-256";
     EXPECT_NE(check(config).value().message.find("ZooKeeper"), std::string::npos);

@@ -45,9 +45,9 @@ struct RequestsWorld : ClusterWorld {
             request.topics.emplace();
             for (const std::string& topic : *topics) request.topics->emplace_back().name = topic;
         }
-        const auto answer = ask(node, request, version);
-        EXPECT_TRUE(answer);
-        return answer ? *answer : wire::MetadataResponse();
+        const auto response = ask(node, request, version);
+        EXPECT_TRUE(response);
+        return response ? *response : wire::MetadataResponse();
     }
 };
 
@@ -57,10 +57,10 @@ TEST(ClusterRequests, api_versions_tells_what_is_offered_in_all_its_versions) {
         wire::ApiVersionsRequest request;
         request.client_software_name = "assize";
         request.client_software_version = "1.0";
-        const auto answer = world.ask("broker-1", request, version);
-        ASSERT_TRUE(answer);
-        EXPECT_EQ(answer->error_code, ErrorCode::kNone);
-        EXPECT_GE(answer->api_keys.size(), 19u);
+        const auto response = world.ask("broker-1", request, version);
+        ASSERT_TRUE(response);
+        EXPECT_EQ(response->error_code, ErrorCode::kNone);
+        EXPECT_GE(response->api_keys.size(), 19u);
     }
     wire::ApiVersionsRequest nameless;
     EXPECT_EQ(world.ask("broker-1", nameless).error_code, ErrorCode::kInvalidRequest);
@@ -97,9 +97,9 @@ TEST(ClusterRequests, metadata_answers_requests_for_no_topics_and_for_unknown_on
     auto& stranger = by_id.topics->emplace_back();
     stranger.name = std::nullopt;
     stranger.topic_id = Uuid(1, 2);
-    const auto answer = world.ask("broker-2", by_id);
-    EXPECT_EQ(answer.topics.at(0).name, "orders");
-    EXPECT_EQ(answer.topics.at(1).error_code, ErrorCode::kUnknownTopicId);
+    const auto response = world.ask("broker-2", by_id);
+    EXPECT_EQ(response.topics.at(0).name, "orders");
+    EXPECT_EQ(response.topics.at(1).error_code, ErrorCode::kUnknownTopicId);
 }
 
 TEST(ClusterRequests, a_topic_that_is_asked_for_is_created_when_client_and_broker_want_it) {
@@ -128,10 +128,10 @@ TEST(ClusterRequests, produce_refuses_what_it_cannot_append) {
                             Case{"nope", -1, 9, ErrorCode::kUnknownTopicOrPartition},
                             Case{"__consumer_offsets", 1, 9, ErrorCode::kUnknownTopicOrPartition},
                             Case{"orders", 1, 3, ErrorCode::kNone}}) {
-        const auto answer =
+        const auto response =
             world.ask(leader, world.production(one.topic, {"v"}, one.acks), one.version);
-        ASSERT_TRUE(answer);
-        EXPECT_EQ(answer->responses.at(0).partition_responses.at(0).error_code, one.error)
+        ASSERT_TRUE(response);
+        EXPECT_EQ(response->responses.at(0).partition_responses.at(0).error_code, one.error)
             << one.topic;
     }
     wire::ProduceRequest two_batches = world.production("orders", {"v"}, 1);
@@ -148,13 +148,13 @@ TEST(ClusterRequests, a_non_leader_names_the_leader) {
     world.with_topic();
     const BrokerId leader = *world.cluster().leader_of({"orders", 0});
     const std::string other = leader == BrokerId(1) ? "broker-2" : "broker-1";
-    const auto answer = world.ask(other, world.production("orders", {"v"}, 1), 10);
-    ASSERT_TRUE(answer);
-    const auto& partition = answer->responses.at(0).partition_responses.at(0);
+    const auto response = world.ask(other, world.production("orders", {"v"}, 1), 10);
+    ASSERT_TRUE(response);
+    const auto& partition = response->responses.at(0).partition_responses.at(0);
     EXPECT_EQ(partition.error_code, ErrorCode::kNotLeaderOrFollower);
     EXPECT_EQ(partition.current_leader.leader_id, leader.value());
-    ASSERT_EQ(answer->node_endpoints.size(), 1u);
-    EXPECT_EQ(answer->node_endpoints[0].host, world.cluster().name_of(leader));
+    ASSERT_EQ(response->node_endpoints.size(), 1u);
+    EXPECT_EQ(response->node_endpoints[0].host, world.cluster().name_of(leader));
 }
 
 TEST(ClusterRequests, without_acks_there_is_no_answer_and_a_failure_closes_the_connection) {
@@ -216,10 +216,10 @@ TEST(ClusterRequests, producer_ids_are_given_once) {
     for (const char* node : {"broker-1", "broker-2", "broker-1", "broker-3"}) {
         wire::InitProducerIdRequest request;
         request.transactional_id = std::nullopt;
-        const auto answer = world.ask(node, request, 4);
-        ASSERT_TRUE(answer);
-        EXPECT_EQ(answer->error_code, ErrorCode::kNone);
-        ids.insert(answer->producer_id);
+        const auto response = world.ask(node, request, 4);
+        ASSERT_TRUE(response);
+        EXPECT_EQ(response->error_code, ErrorCode::kNone);
+        ids.insert(response->producer_id);
     }
     EXPECT_EQ(ids.size(), 4u);
 }
@@ -324,17 +324,17 @@ TEST(ClusterRequests, without_a_controller_what_is_handed_on_times_out) {
                            {.client_id = "test", .request_timeout = 100_s});
         wire::CreateTopicsRequest request;
         request.topics.emplace_back().name = "orders";
-        const auto answer = client.call(fiber, request, 7);
-        if (answer) error = answer->topics.at(0).error_code;
+        const auto response = client.call(fiber, request, 7);
+        if (response) error = response->topics.at(0).error_code;
     });
     EXPECT_EQ(error, ErrorCode::kRequestTimedOut);
 }
 
 TEST(ClusterRequests, the_cluster_describes_itself) {
     RequestsWorld world;
-    const auto answer = world.ask("broker-2", wire::DescribeClusterRequest());
-    EXPECT_EQ(answer.brokers.size(), 3u);
-    EXPECT_EQ(answer.controller_id, 2);
+    const auto response = world.ask("broker-2", wire::DescribeClusterRequest());
+    EXPECT_EQ(response.brokers.size(), 3u);
+    EXPECT_EQ(response.controller_id, 2);
     wire::DescribeClusterRequest of_controllers;
     of_controllers.endpoint_type = 2;
     EXPECT_EQ(world.ask("broker-2", of_controllers).error_code, ErrorCode::kMismatchedEndpointType);
@@ -345,16 +345,16 @@ TEST(ClusterRequests, garbage_closes_its_connection_and_nothing_else) {
     world.with_topic();
     const std::string leader = world.leader_name("orders");
     for (const sim::Port port : {rpc::kBrokerPort, rpc::kControllerPort}) {
-        std::string told;
+        std::string reported;
         world.outside([&](sim::Fiber& fiber) {
             auto connection = world.sim().network().connect(fiber, world.address_of(leader, port));
             connection->send(fiber, std::vector<std::byte>(64, std::byte{0xee}));
-            const auto answer = connection->receive(fiber, 100);
-            told = answer ? "answer" : to_string(answer.error());
+            const auto response = connection->receive(fiber, 100);
+            reported = response ? "answer" : to_string(response.error());
         });
-        EXPECT_TRUE(told == "end" || told == "reset") << told;
+        EXPECT_TRUE(reported == "end" || reported == "reset") << reported;
     }
-    EXPECT_EQ(world.facts().of("request_refused"), 2u);
+    EXPECT_EQ(world.events().of("request_refused"), 2u);
     EXPECT_EQ(world.produce("orders", {"a"}), ErrorCode::kNone);
 }
 

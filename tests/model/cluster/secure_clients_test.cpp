@@ -132,8 +132,8 @@ TEST(SecureClients, renewing_logins_loses_repeats_and_reorders_no_pipelined_requ
         producer.flush(fiber);
         EXPECT_EQ(next, 1'000);
     });
-    EXPECT_EQ(world.facts().of("login_failed"), 0u);
-    EXPECT_GT(world.facts().of("login_accepted"), world.facts().of("connection_accepted") + 10);
+    EXPECT_EQ(world.events().of("login_failed"), 0u);
+    EXPECT_GT(world.events().of("login_accepted"), world.events().of("connection_accepted") + 10);
 }
 
 TEST(SecureClients, a_scram_user_is_refused_until_it_has_its_new_password) {
@@ -189,7 +189,7 @@ TEST(SecureClients, expired_certificates_fail_new_clients_and_leave_open_connect
         consumer.assign({{"orders", 0}});
         EXPECT_EQ(polled(fiber, consumer), "SASL_AUTHENTICATION_FAILED");
     });
-    EXPECT_GT(world.facts().of("client_refused"), 1u);
+    EXPECT_GT(world.events().of("client_refused"), 1u);
 }
 
 TEST(SecureClients, a_producer_writes_again_when_its_rights_return) {

@@ -35,12 +35,12 @@ TEST(ClusterSnapshot, every_node_writes_snapshots_and_an_empty_one_begins_from_t
     for (const ClusterConfig& config :
          {ClusterConfig::separate(3, 3), ClusterConfig::combined(3)}) {
         SnapshotWorld world(config);
-        EXPECT_GE(world.facts().of("kraft_snapshot_created"), config.nodes.size());
-        EXPECT_GE(world.facts().of("kraft_snapshot_deleted"), config.nodes.size());
-        const std::size_t loaded = world.facts().of("kraft_snapshot_loaded");
+        EXPECT_GE(world.events().of("kraft_snapshot_created"), config.nodes.size());
+        EXPECT_GE(world.events().of("kraft_snapshot_deleted"), config.nodes.size());
+        const std::size_t loaded = world.events().of("kraft_snapshot_loaded");
         world.replace("broker-2");
         ASSERT_TRUE(world.until(60_s, [&] { return world.cluster().is_up(); }));
-        EXPECT_GT(world.facts().of("kraft_snapshot_loaded"), loaded);
+        EXPECT_GT(world.events().of("kraft_snapshot_loaded"), loaded);
         world.sim().run_for(2_s);
         const broker::NodeView* replaced = world.cluster().view("broker-2");
         EXPECT_EQ(replaced->image().topics.size(), 20u);

@@ -10,8 +10,8 @@ using wire::ErrorCode;
 TEST(ClusterStart, brokers_and_controllers_on_hosts_of_their_own_come_up) {
     ClusterWorld world(ClusterConfig::separate(3, 3));
     EXPECT_TRUE(world.start());
-    EXPECT_EQ(world.facts().of("broker_registered"), 3u);
-    EXPECT_EQ(world.facts().of("node_failed"), 0u);
+    EXPECT_EQ(world.events().of("broker_registered"), 3u);
+    EXPECT_EQ(world.events().of("node_failed"), 0u);
 }
 
 TEST(ClusterStart, nodes_that_are_both_come_up) {

@@ -30,8 +30,8 @@ namespace assize::model {
 
 using namespace sim::literals;
 
-/// Counts facts, and stores those whose texts a test needs.
-class FactCounts final : public sim::TraceSubscriber {
+/// Counts events, and stores those whose texts a test needs.
+class EventCounts final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override { counts_[std::string(event.kind.name)] += 1; }
     std::size_t of(const std::string& name) const {
@@ -52,7 +52,7 @@ public:
     explicit ClusterWorld(const ClusterConfig& config, std::uint64_t seed = 1,
                           Checks checks = Checks::kAll)
         : sim_({.seed = seed}), outside_(sim_.add_host({.name = "outside"})) {
-        sim_.trace().subscribe(facts_);
+        sim_.trace().subscribe(events_);
         if (checks == Checks::kAll) white_box_ = std::make_unique<checkers::WhiteBox>(sim_.trace());
         if (white_box_) trackers_ = std::make_unique<checkers::WhiteBoxTrackers>(*white_box_);
         if (white_box_ && config.zookeepers > 0) {
@@ -75,7 +75,7 @@ public:
     }
     sim::Simulation& sim() { return sim_; }
     Cluster& cluster() { return *cluster_; }
-    const FactCounts& facts() const { return facts_; }
+    const EventCounts& events() const { return events_; }
 
     /// Runs the simulation until `holds` is true. Returns false if that takes too long.
     bool until(sim::Duration patience, const std::function<bool()>& holds) {
@@ -108,19 +108,19 @@ public:
                                                                const Request& request,
                                                                std::int16_t version,
                                                                sim::Port port = rpc::kBrokerPort) {
-        sim::Result<typename Request::Response, rpc::RpcError> answer =
+        sim::Result<typename Request::Response, rpc::RpcError> response =
             sim::Failure(rpc::RpcError::kTimedOut);
         outside([&](sim::Fiber& fiber) {
             rpc::Client client(address_of(node, port), {.client_id = "test"});
-            answer = client.call(fiber, request, version);
+            response = client.call(fiber, request, version);
         });
-        return answer;
+        return response;
     }
     template <class Request>
     typename Request::Response ask(std::string_view node, const Request& request) {
-        auto answer = ask(node, request, Request::kVersionMax);
-        EXPECT_TRUE(answer) << (answer ? "" : to_string(answer.error()));
-        return answer ? std::move(*answer) : typename Request::Response();
+        auto response = ask(node, request, Request::kVersionMax);
+        EXPECT_TRUE(response) << (response ? "" : to_string(response.error()));
+        return response ? std::move(*response) : typename Request::Response();
     }
 
     /// Returns any running broker.
@@ -186,9 +186,9 @@ public:
     /// Appends to partition 0 at its leader.
     wire::ErrorCode produce(const std::string& topic, const std::vector<std::string>& values,
                             std::int16_t acks = -1) {
-        const auto answer = ask(leader_name(topic), production(topic, values, acks), 9);
-        return answer ? answer->responses.at(0).partition_responses.at(0).error_code
-                      : wire::ErrorCode::kNetworkException;
+        const auto response = ask(leader_name(topic), production(topic, values, acks), 9);
+        return response ? response->responses.at(0).partition_responses.at(0).error_code
+                        : wire::ErrorCode::kNetworkException;
     }
 
     /// Reads partition 0 from a broker, from an offset on.
@@ -203,13 +203,13 @@ public:
         auto& partition = asked.partitions.emplace_back();
         partition.fetch_offset = from;
         partition.partition_max_bytes = 1 << 20;
-        const auto answer = ask(node, request, 12);
+        const auto reply = ask(node, request, 12);
         std::vector<std::string> values;
-        if (!answer) return {std::string(to_string(answer.error()))};
-        if (answer->error_code != wire::ErrorCode::kNone) {
-            return {std::string(to_string(answer->error_code))};
+        if (!reply) return {std::string(to_string(reply.error()))};
+        if (reply->error_code != wire::ErrorCode::kNone) {
+            return {std::string(to_string(reply->error_code))};
         }
-        for (const auto& response : answer->responses) {
+        for (const auto& response : reply->responses) {
             const auto& data = response.partitions.at(0);
             if (data.error_code != wire::ErrorCode::kNone) {
                 return {std::string(to_string(data.error_code))};
@@ -226,7 +226,7 @@ public:
     }
 
 private:
-    FactCounts facts_;  // Outlives the trace.
+    EventCounts events_;  // Outlives the trace.
     checkers::RunConfig checked_;
     sim::Simulation sim_;
     std::unique_ptr<checkers::WhiteBox> white_box_;

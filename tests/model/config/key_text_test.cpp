@@ -50,7 +50,7 @@ TEST(KeyTextTest, the_case_of_words_matters_only_where_it_does_in_kafka) {
 TEST(KeyTextTest, every_default_is_a_value_that_its_key_allows) {
     for (const Scope scope : {Scope::kBroker, Scope::kTopic, Scope::kGroup, Scope::kClientMetrics,
                               Scope::kProducer, Scope::kConsumer, Scope::kAdmin}) {
-        for (const KeyFacts& key : facts_of(scope)) {
+        for (const KeyDefinition& key : definitions_of(scope)) {
             if (!key.default_text) continue;
             EXPECT_EQ(canonical_text(key, *key.default_text), *key.default_text) << key.name;
             if (!key.default_in_3_9) continue;

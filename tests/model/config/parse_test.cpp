@@ -213,7 +213,7 @@ TEST(ConsumerConfigTest, a_reset_by_duration_takes_an_iso_duration) {
           "by_duration:P1DT", "by_duration:P999999999D", "youngest"}) {
         EXPECT_EQ(read(bad), std::nullopt) << bad;
     }
-    const Format format{.key = *find_key(Scope::kConsumer, "auto.offset.reset")};
+    const ValueFormat format{.key = *find_key(Scope::kConsumer, "auto.offset.reset")};
     EXPECT_EQ(Value<AutoOffsetReset>::write(AutoOffsetReset::by_duration(93'784'500_ms), format),
               "by_duration:PT26H3M4.5S");
 }
@@ -237,10 +237,10 @@ const std::set<std::string_view> kOwnDefaults = {"node.id", "process.roles", "lo
 TYPED_TEST(KeysTest, defaults_are_those_of_kafka) {
     const TypeParam config;
     for (const Key<TypeParam>& key : keys<TypeParam>()) {
-        if (key.coarser || kOwnDefaults.contains(key.facts->name)) continue;
-        if (!key.facts->default_text) continue;  // A synonym of another key may have one.
-        EXPECT_EQ(key.write(config, key.format()), std::string(*key.facts->default_text))
-            << key.facts->name;
+        if (key.coarser || kOwnDefaults.contains(key.definition->name)) continue;
+        if (!key.definition->default_text) continue;  // A synonym of another key may have one.
+        EXPECT_EQ(key.write(config, key.format()), std::string(*key.definition->default_text))
+            << key.definition->name;
     }
 }
 
@@ -249,16 +249,16 @@ TYPED_TEST(KeysTest, what_is_written_reads_back) {
         const auto text = key.write(TypeParam(), key.format());
         if (!text) continue;
         TypeParam config;
-        EXPECT_TRUE(key.read(config, *text, key.format())) << key.facts->name;
-        EXPECT_EQ(config, TypeParam()) << key.facts->name;
+        EXPECT_TRUE(key.read(config, *text, key.format())) << key.definition->name;
+        EXPECT_EQ(config, TypeParam()) << key.definition->name;
     }
 }
 
 TYPED_TEST(KeysTest, each_key_has_an_effect_or_a_reason_why_not) {
     constexpr Scope kOf = kScope<TypeParam>;
     std::set<std::string_view> bound;
-    for (const Key<TypeParam>& key : keys<TypeParam>()) bound.insert(key.facts->name);
-    for (const KeyFacts& key : facts_of(kOf)) {
+    for (const Key<TypeParam>& key : keys<TypeParam>()) bound.insert(key.definition->name);
+    for (const KeyDefinition& key : definitions_of(kOf)) {
         if (reason_without_effect(kOf, key.name)) continue;
         EXPECT_TRUE(bound.contains(key.name)) << key.name;
         EXPECT_FALSE(key.documentation.empty()) << key.name;

@@ -41,17 +41,17 @@ TEST(UnsupportedTest, a_key_of_an_earlier_release_is_noted_with_its_successor) {
 
 // A key that 4.4 has must take effect, or be listed as one without.
 TEST(UnsupportedTest, no_key_of_kafka_is_retired) {
-    for (const KeyFacts& key : facts_of(Scope::kBroker)) {
+    for (const KeyDefinition& key : definitions_of(Scope::kBroker)) {
         EXPECT_FALSE(reason_retired(key.name)) << key.name;
     }
 }
 
 TEST(UnsupportedTest, what_a_scenario_decides_is_refused) {
-    EXPECT_EQ(refusal_of("transactional.id"),
+    EXPECT_EQ(rejection_of("transactional.id"),
               "'transactional.id' cannot be set: `transactional_id` in [[producer]] or "
               "[[pipeline]] sets it");
-    EXPECT_EQ(refusal_of("enable.idempotence"), std::nullopt);
-    EXPECT_EQ(refusal_of("linger.ms"), std::nullopt);
+    EXPECT_EQ(rejection_of("enable.idempotence"), std::nullopt);
+    EXPECT_EQ(rejection_of("linger.ms"), std::nullopt);
 }
 
 // An entry that no key needs any more would hide the next misspelt one.
@@ -61,7 +61,7 @@ TEST(UnsupportedTest, each_entry_is_about_a_key_of_kafka) {
             bool found = false;
             for (const Scope scope : {Scope::kBroker, Scope::kTopic, Scope::kProducer,
                                       Scope::kConsumer, Scope::kAdmin}) {
-                for (const KeyFacts& key : facts_of(scope)) {
+                for (const KeyDefinition& key : definitions_of(scope)) {
                     found = found || (reason_without_effect(scope, key.name) == entry.reason &&
                                       matches(pattern, key.name));
                 }
@@ -69,7 +69,7 @@ TEST(UnsupportedTest, each_entry_is_about_a_key_of_kafka) {
             EXPECT_TRUE(found) << pattern;
         }
     }
-    for (const Refused& entry : kRefused) {
+    for (const Rejected& entry : kRefused) {
         EXPECT_TRUE(find_key(Scope::kProducer, entry.key) || find_key(Scope::kConsumer, entry.key));
     }
 }

@@ -40,9 +40,9 @@ protected:
         request.topics[0].partitions = {partition};
         auto decided = alter_partition(state_.view(), request);
         EXPECT_TRUE(decided.has_value());
-        const bool refused =
+        const bool rejected =
             decided->response.topics[0].partitions[0].error_code != ErrorCode::kNone;
-        EXPECT_TRUE(!refused || decided->records.empty() ||
+        EXPECT_TRUE(!rejected || decided->records.empty() ||
                     decided->response.topics[0].partitions[0].error_code ==
                         ErrorCode::kNewLeaderElected);
         state_.apply(decided->records);

@@ -233,9 +233,9 @@ TEST_F(ClusterControlTest, a_broker_says_where_its_replicas_are) {
     state_.apply(decided->records);
     EXPECT_EQ(state_.partition().directory_of(BrokerId(1)), Uuid(6, 12));
     EXPECT_EQ(state_.partition().directory_of(BrokerId(2)), Uuid(6, 2));
-    const auto& answers = decided->response.directories[0].topics[0].partitions;
-    EXPECT_EQ(answers[0].error_code, ErrorCode::kNone);
-    EXPECT_EQ(answers[1].error_code, ErrorCode::kUnknownTopicOrPartition);
+    const auto& responses = decided->response.directories[0].topics[0].partitions;
+    EXPECT_EQ(responses[0].error_code, ErrorCode::kNone);
+    EXPECT_EQ(responses[1].error_code, ErrorCode::kUnknownTopicOrPartition);
 }
 
 // The broker reports a failed directory before it has reported the replicas in it.

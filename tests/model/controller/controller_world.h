@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/controller/quorum_controller.h"
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "model/metadata/delta.h"
 #include "sim/simulation.h"
 #include "sim/sync/task_group.h"
@@ -29,10 +29,10 @@ public:
         }
     };
 
-    sim::Result<kraft::AppendedAt, kraft::AppendError> append(LeaderEpoch in_epoch,
-                                                              std::vector<wire::Bytes> records,
-                                                              kraft::Atomicity) override {
-        if (!leading || in_epoch != epoch) return sim::Failure(kraft::AppendError::kNotLeader);
+    sim::Result<kraft::AppendedAt, kraft::RaftAppendError> append(LeaderEpoch in_epoch,
+                                                                  std::vector<wire::Bytes> records,
+                                                                  kraft::Atomicity) override {
+        if (!leading || in_epoch != epoch) return sim::Failure(kraft::RaftAppendError::kNotLeader);
         const Offset base = end();
         pending.push_back({.base = base, .epoch = in_epoch, .records = std::move(records)});
         return kraft::AppendedAt{.first = base, .last = end() - RecordCount(1)};
@@ -77,18 +77,18 @@ public:
     ~ControllerWorld() override { simulation.trace().unsubscribe(*this); }
 
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<WriteOperationCompleted>()) {
-            facts.push_back("completed " + std::string(fact->operation));
-        } else if (const auto* refused = event.as<WriteOperationFailed>()) {
-            facts.push_back("failed " + std::string(refused->operation) + " " +
-                            std::string(refused->error));
+        if (const auto* payload = event.as<WriteOperationCompleted>()) {
+            events.push_back("completed " + std::string(payload->operation));
+        } else if (const auto* rejected = event.as<WriteOperationFailed>()) {
+            events.push_back("failed " + std::string(rejected->operation) + " " +
+                             std::string(rejected->error));
         } else if (const auto* resigned = event.as<ControllerResigned>()) {
-            facts.push_back("resigned " + std::to_string(resigned->committed_end) + ".." +
-                            std::to_string(resigned->decided_end));
+            events.push_back("resigned " + std::to_string(resigned->committed_end) + ".." +
+                             std::to_string(resigned->decided_end));
         } else if (event.as<ControllerActivated>()) {
-            facts.push_back("activated");
+            events.push_back("activated");
         } else if (const auto* failed = event.as<ControllerFailed>()) {
-            facts.push_back("controller failed: " + failed->why);
+            events.push_back("controller failed: " + failed->why);
         } else if (const auto* partition = event.as<PartitionChanged>()) {
             partitions.push_back(*partition);
         } else if (const auto* fencing = event.as<BrokerFencingChanged>()) {
@@ -203,7 +203,7 @@ public:
     QuorumController* controller = nullptr;
     bool run_ended = false;
     bool ended = false;
-    std::vector<std::string> facts;
+    std::vector<std::string> events;
     std::vector<PartitionChanged> partitions;
     std::vector<BrokerFencingChanged> fencings;
 };

@@ -23,9 +23,9 @@ protected:
         const auto result = alter_partition_reassignments(state_.view(), request);
         state_.apply(result.records);
         EXPECT_EQ(broken_in(state_.view()), "");
-        const auto& answer = result.response.responses[0].partitions[0];
-        if (answer.error_code != ErrorCode::kNone) {
-            return std::string(wire::to_string(answer.error_code));
+        const auto& response = result.response.responses[0].partitions[0];
+        if (response.error_code != ErrorCode::kNone) {
+            return std::string(wire::to_string(response.error_code));
         }
         return text_of(state_.partition());
     }

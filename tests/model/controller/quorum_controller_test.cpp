@@ -14,13 +14,13 @@ class QuorumControllerTest : public testing::Test, public ControllerWorld {
 protected:
     using Tasks = sim::TaskGroup;
 
-    /// Sends a request in its own fiber, which stores the response in `answer`.
+    /// Sends a request in its own fiber, which stores the response in `response`.
     template <class Request>
     void ask_later(Tasks& tasks, const Request& request,
-                   std::optional<typename Request::Response>& answer,
+                   std::optional<typename Request::Response>& response,
                    sim::Duration patience = 10_s) {
-        tasks.spawn([this, request, &answer, patience](sim::Fiber& fiber) {
-            answer = controller->handle(fiber, request, fiber.after(patience));
+        tasks.spawn([this, request, &response, patience](sim::Fiber& fiber) {
+            response = controller->handle(fiber, request, fiber.after(patience));
         });
     }
     const TopicImage* topic(std::string_view name) const {
@@ -32,17 +32,17 @@ TEST_F(QuorumControllerTest, a_request_is_answered_when_it_is_committed) {
     play([&](sim::Fiber& fiber, Tasks& tasks) {
         lead();
         start_brokers(fiber, 1);
-        std::optional<wire::CreateTopicsResponse> answer;
-        ask_later(tasks, new_topic("a"), answer);
+        std::optional<wire::CreateTopicsResponse> response;
+        ask_later(tasks, new_topic("a"), response);
         fiber.sleep(1_s);
-        EXPECT_FALSE(answer.has_value());
+        EXPECT_FALSE(response.has_value());
         EXPECT_TRUE(topic("a")) << "but it counts already";
         EXPECT_FALSE(controller->committed_image().topics.find("a"));
         commit();
         fiber.yield();
-        ASSERT_TRUE(answer.has_value());
-        EXPECT_EQ(answer->topics[0].error_code, ErrorCode::kNone);
-        EXPECT_EQ(facts.back(), "completed create_topics");
+        ASSERT_TRUE(response.has_value());
+        EXPECT_EQ(response->topics[0].error_code, ErrorCode::kNone);
+        EXPECT_EQ(events.back(), "completed create_topics");
     });
 }
 
@@ -70,19 +70,19 @@ TEST_F(QuorumControllerTest, a_controller_that_loses_leadership_reverts_uncommit
         start_brokers(fiber, 1);
         commit();
         const MetadataImage committed = controller->committed_image();
-        std::optional<wire::CreateTopicsResponse> answer;
-        ask_later(tasks, new_topic("a"), answer);
+        std::optional<wire::CreateTopicsResponse> response;
+        ask_later(tasks, new_topic("a"), response);
         fiber.yield();
         lose();
         fiber.yield();
-        ASSERT_TRUE(answer.has_value());
-        EXPECT_EQ(answer->topics[0].error_code, ErrorCode::kNotController);
+        ASSERT_TRUE(response.has_value());
+        EXPECT_EQ(response->topics[0].error_code, ErrorCode::kNotController);
         EXPECT_EQ(controller->latest_image(), committed);
         EXPECT_EQ(controller->active_controller(), BrokerId(101));
         const std::int64_t end = committed.end_offset().value();
-        EXPECT_EQ(facts[facts.size() - 2],
+        EXPECT_EQ(events[events.size() - 2],
                   "resigned " + std::to_string(end) + ".." + std::to_string(end + 2));
-        EXPECT_EQ(facts.back(), "failed create_topics NOT_CONTROLLER");
+        EXPECT_EQ(events.back(), "failed create_topics NOT_CONTROLLER");
     });
 }
 
@@ -91,12 +91,12 @@ TEST_F(QuorumControllerTest, what_was_reverted_may_be_committed_yet) {
         lead();
         start_brokers(fiber, 1);
         commit();
-        std::optional<wire::CreateTopicsResponse> answer;
-        ask_later(tasks, new_topic("a"), answer);
+        std::optional<wire::CreateTopicsResponse> response;
+        ask_later(tasks, new_topic("a"), response);
         fiber.yield();
         lose(1);
         fiber.yield();
-        EXPECT_EQ(answer->topics[0].error_code, ErrorCode::kNotController);
+        EXPECT_EQ(response->topics[0].error_code, ErrorCode::kNotController);
         EXPECT_TRUE(controller->committed_image().topics.find("a"));
     });
 }
@@ -105,10 +105,10 @@ TEST_F(QuorumControllerTest, past_the_deadline_the_outcome_is_open) {
     play([&](sim::Fiber& fiber, Tasks& tasks) {
         lead();
         start_brokers(fiber, 1);
-        std::optional<wire::CreateTopicsResponse> answer;
-        ask_later(tasks, new_topic("a"), answer, 1_s);
+        std::optional<wire::CreateTopicsResponse> response;
+        ask_later(tasks, new_topic("a"), response, 1_s);
         fiber.sleep(2_s);
-        EXPECT_EQ(answer->topics[0].error_code, ErrorCode::kRequestTimedOut);
+        EXPECT_EQ(response->topics[0].error_code, ErrorCode::kRequestTimedOut);
         commit();
         EXPECT_TRUE(controller->committed_image().topics.find("a"));
     });
@@ -252,9 +252,9 @@ TEST_F(QuorumControllerTest, facts_tell_partitions_as_they_were_decided) {
 TEST_F(QuorumControllerTest, a_broker_goes_in_order_and_a_fact_says_that_it_led_nothing) {
     struct Granted : sim::TraceSubscriber {
         void on_event(const sim::Event& event) override {
-            if (const auto* fact = event.as<BrokerShutdownGranted>()) facts.push_back(*fact);
+            if (const auto* payload = event.as<BrokerShutdownGranted>()) events.push_back(*payload);
         }
-        std::vector<BrokerShutdownGranted> facts;
+        std::vector<BrokerShutdownGranted> events;
     } granted;
     simulation.trace().subscribe(granted);
     play([&](sim::Fiber& fiber, Tasks&) {
@@ -271,9 +271,9 @@ TEST_F(QuorumControllerTest, a_broker_goes_in_order_and_a_fact_says_that_it_led_
         EXPECT_FALSE(goes(leader)) << "the other does not know yet";
         ask(fiber, heartbeat(3 - leader));
         EXPECT_TRUE(goes(leader));
-        ASSERT_EQ(granted.facts.size(), 1u);
-        EXPECT_EQ(granted.facts[0].leads, 0);
-        EXPECT_TRUE(granted.facts[0].controlled);
+        ASSERT_EQ(granted.events.size(), 1u);
+        EXPECT_EQ(granted.events[0].leads, 0);
+        EXPECT_TRUE(granted.events[0].controlled);
     });
     simulation.trace().unsubscribe(granted);
 }
@@ -346,7 +346,7 @@ TEST_F(QuorumControllerTest, a_controller_that_cannot_make_sense_of_the_log_ends
         EXPECT_TRUE(log->resigned);
         EXPECT_TRUE(run_ended);
         EXPECT_FALSE(controller->is_active());
-        EXPECT_EQ(facts[facts.size() - 2],
+        EXPECT_EQ(events[events.size() - 2],
                   "controller failed: removed topic AAAAAAAAAAEAAAAAAAAAAQ does not exist");
     });
 }

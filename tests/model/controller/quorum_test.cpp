@@ -11,8 +11,8 @@
 
 #include "model/controller/kraft/raft_node.h"
 #include "model/controller/quorum_controller.h"
-#include "model/facts/controller.h"
-#include "model/facts/metadata.h"
+#include "model/events/controller.h"
+#include "model/events/metadata.h"
 #include "model/log/log_directory.h"
 #include "model/rpc/server.h"
 #include "sim/network/network.h"
@@ -27,15 +27,15 @@ using namespace sim::literals;
 
 constexpr int kNodes = 3;
 
-/// Compares the images and decisions in the facts of all nodes.
+/// Compares the images and decisions in the events of all nodes.
 class Witness : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<MetadataApplied>()) {
+        if (const auto* payload = event.as<MetadataApplied>()) {
             // `metadata_images_match`: equal offsets, equal images.
-            const auto [known, is_new] = digests_.emplace(fact->end, fact->digest);
-            if (known->second != fact->digest) {
-                wrong.push_back("images differ at " + std::to_string(fact->end));
+            const auto [known, is_new] = digests_.emplace(payload->end, payload->digest);
+            if (known->second != payload->digest) {
+                wrong.push_back("images differ at " + std::to_string(payload->end));
             }
         } else if (const auto* activation = event.as<ControllerActivated>()) {
             // `response_after_commit`: one active controller per epoch.

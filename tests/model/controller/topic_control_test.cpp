@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/metadata/refused_responses.h"
+#include "model/metadata/rejected_responses.h"
 #include "tests/model/controller/cluster_state.h"
 #include "tests/model/controller/invariants.h"
 
@@ -31,7 +31,7 @@ protected:
         request.topics = std::move(topics);
         request.validate_only = validate_only;
         const auto result = create_topics(state_.view(), request, random_);
-        if (!result) return metadata::refused(request, result.error());
+        if (!result) return metadata::rejected(request, result.error());
         state_.apply(result->records);
         EXPECT_EQ(broken_in(state_.view()), "");
         return result->response;

@@ -22,7 +22,7 @@ using wire::ErrorCode;
 
 /// The last word in the log. Readers see its committed version.
 struct LastWord {
-    void replay(const Record& record, Offset at, Offset committed) {
+    void replay(const CoordinatorRecord& record, Offset at, Offset committed) {
         words.set(at, std::string(record.value->text()), committed);
     }
     void on_loaded(Offset, Now) {}
@@ -60,14 +60,14 @@ void with_shard(ReplicationWorld& world, std::int32_t broker, std::optional<Plan
         sim::TaskGroup tasks(fiber);
         const auto shard = std::make_shared<WordShard>(
             ShardLog(world.orders(broker).shared_from_this(), bug), LastWord(), 1_s, tasks);
-        EXPECT_EQ(shard->refusal(), ErrorCode::kCoordinatorLoadInProgress);
+        EXPECT_EQ(shard->rejection(), ErrorCode::kCoordinatorLoadInProgress);
         EXPECT_EQ(heard(*shard), "?");
         tasks.spawn([shard](sim::Fiber& task) { shard->run(task); });
         fiber.sleep(100_ms);
-        EXPECT_EQ(shard->refusal(), ErrorCode::kNone);
+        EXPECT_EQ(shard->rejection(), ErrorCode::kNone);
         body(fiber, *shard);
         shard->close();
-        EXPECT_EQ(shard->refusal(), ErrorCode::kNotCoordinator);
+        EXPECT_EQ(shard->rejection(), ErrorCode::kNotCoordinator);
         EXPECT_EQ(say(fiber, *shard, "late"), ErrorCode::kNotCoordinator);
     });
 }
@@ -99,12 +99,12 @@ TEST(ShardTest, what_follows_an_operation_is_told_what_became_of_its_records) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
     with_shard(world, 1, std::nullopt, [&](sim::Fiber& fiber, WordShard& shard) {
-        std::vector<ErrorCode> told;
+        std::vector<ErrorCode> reported;
         const auto write_and_note = [&](LastWord&, Now) {
             Outcome<> outcome = write("a");
             outcome.then = [&](WriteResult result, Now) {
                 EXPECT_TRUE(result.is_in_log);
-                told.push_back(result.error);
+                reported.push_back(result.error);
                 return Outcome<>();
             };
             return outcome;
@@ -114,7 +114,7 @@ TEST(ShardTest, what_follows_an_operation_is_told_what_became_of_its_records) {
         const auto cut_off = world.isolate(2);
         EXPECT_TRUE(shard.submit(fiber, write_and_note));
         fiber.sleep(2_s);
-        EXPECT_EQ(told, (std::vector{ErrorCode::kNone, ErrorCode::kRequestTimedOut}));
+        EXPECT_EQ(reported, (std::vector{ErrorCode::kNone, ErrorCode::kRequestTimedOut}));
     });
 }
 

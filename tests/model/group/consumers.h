@@ -57,14 +57,15 @@ public:
         if (waiting_ && !waiting_->value()) return;
         if (waiting_) {
             const auto waiting = std::exchange(waiting_, std::nullopt);
-            std::visit([&](const auto& answer) { on_answer(world, answer); }, *waiting->value());
+            std::visit([&](const auto& response) { on_response(world, response); },
+                       *waiting->value());
         } else if (generation_ < 0) {
             join(world);
         } else {
-            const auto answer = world.apply(world.groups().heartbeat(
+            const auto response = world.apply(world.groups().heartbeat(
                 {.group_id = kReaders, .generation_id = generation_, .member_id = id_},
                 world.now()));
-            if (answer.error_code != wire::ErrorCode::kNone) begin_again(answer.error_code);
+            if (response.error_code != wire::ErrorCode::kNone) begin_again(response.error_code);
         }
     }
     void leave(ShardWorld& world) override {
@@ -87,13 +88,13 @@ private:
     }
 
     template <class Response>
-    void take(ShardWorld& world, GroupShard::MemberResult<Response> answer) {
-        waiting_ = std::move(answer.later);
-        const Response response = world.apply(std::move(answer.outcome));
-        if (!waiting_) on_answer(world, response);
+    void take(ShardWorld& world, GroupShard::MemberResult<Response> reply) {
+        waiting_ = std::move(reply.later);
+        const Response response = world.apply(std::move(reply.outcome));
+        if (!waiting_) on_response(world, response);
     }
 
-    void on_answer(ShardWorld& world, const wire::JoinGroupResponse& joined) {
+    void on_response(ShardWorld& world, const wire::JoinGroupResponse& joined) {
         if (joined.error_code == wire::ErrorCode::kMemberIdRequired) id_ = joined.member_id;
         if (joined.error_code != wire::ErrorCode::kNone) return begin_again(joined.error_code);
         id_ = joined.member_id;
@@ -115,7 +116,7 @@ private:
         }
         take(world, world.groups().sync(request, world.now()));
     }
-    void on_answer(ShardWorld&, const wire::SyncGroupResponse& synced) {
+    void on_response(ShardWorld&, const wire::SyncGroupResponse& synced) {
         if (synced.error_code != wire::ErrorCode::kNone) return begin_again(synced.error_code);
         const auto assignment = decode_assignment(synced.assignment);
         if (!assignment) return;  // The leader forgot it.

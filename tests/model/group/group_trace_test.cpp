@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/fact.h"
+#include "sim/event_kind.h"
 #include "sim/host.h"
 #include "sim/simulation.h"
 #include "tests/model/group/consumers.h"
@@ -22,12 +22,12 @@
 namespace assize::model::group {
 namespace {
 
-/// The facts of a trace, one per line.
-class FactLines final : public sim::TraceSubscriber, private sim::FieldReader {
+/// The events of a trace, one per line.
+class EventLines final : public sim::TraceSubscriber, private sim::FieldReader {
 public:
     void on_event(const sim::Event& event) override {
         text_ += event.kind.name;
-        event.kind.read_fields(event.fact, *this);
+        event.kind.read_fields(event.payload, *this);
         text_ += '\n';
     }
     std::string take() { return std::exchange(text_, {}); }
@@ -74,18 +74,18 @@ std::string folded(std::string_view text) {
     return all;
 }
 
-/// A coordinator with a group whose members the commands define. Each command returns the facts
+/// A coordinator with a group whose members the commands define. Each command returns the events
 /// that the coordinator emitted.
 class TracedGroup {
 public:
     TracedGroup() : broker_(start_broker()) {
-        simulation_.trace().subscribe(facts_);
+        simulation_.trace().subscribe(events_);
         world_ = std::make_unique<ShardWorld>(
             config::BrokerConfig(),
             std::make_shared<GroupTrace>(broker_.incarnation(), "__consumer_offsets-0",
                                          LeaderEpoch(0)));
     }
-    ~TracedGroup() { simulation_.trace().unsubscribe(facts_); }
+    ~TracedGroup() { simulation_.trace().unsubscribe(events_); }
 
     std::string operator()(const std::vector<std::string>& words) {
         const std::string& command = words.at(0);
@@ -109,7 +109,7 @@ public:
         } else if (command == "move") {
             world_->move_coordinator(world_->end());
         }
-        return folded(with_names(facts_.take()));
+        return folded(with_names(events_.take()));
     }
 
 private:
@@ -150,25 +150,25 @@ private:
     }
 
     sim::Simulation simulation_{{.seed = 1}};
-    FactLines facts_;
+    EventLines events_;
     sim::Process& broker_;
     std::unique_ptr<ShardWorld> world_;
     std::map<std::string, std::unique_ptr<Consumer>> members_;
     std::map<std::string, std::string> names_;  // By member id.
 };
 
-void expect_facts(const std::string& name) {
+void expect_events(const std::string& name) {
     TracedGroup group;
     expect_transcript(source_path("tests/model/group/transcripts/") + name + ".txt",
                       [&](const auto& words) { return group(words); });
 }
 
 TEST(GroupTraceTest, states_the_lifecycle_of_a_classic_group) {
-    expect_facts("facts_of_a_classic_group");
+    expect_events("facts_of_a_classic_group");
 }
 
 TEST(GroupTraceTest, states_the_lifecycle_of_a_group_of_the_new_protocol) {
-    expect_facts("facts_of_a_modern_group");
+    expect_events("facts_of_a_modern_group");
 }
 
 }  // namespace

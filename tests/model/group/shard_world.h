@@ -55,7 +55,7 @@ public:
     Response apply(coordinator::Outcome<Response> outcome) {
         if (outcome.records.empty()) return std::move(outcome.response);
         const Offset first = end();
-        for (const coordinator::Record& record : outcome.records) {
+        for (const coordinator::CoordinatorRecord& record : outcome.records) {
             log_.emplace_back(record);
             if (outcome.replay == coordinator::Replay::kNo) continue;
             groups_->replay(record, end() - RecordCount(1), committed);
@@ -99,7 +99,7 @@ private:
         groups->on_metadata(image_);
         Offset at(0);
         for (const auto& entry : log_) {
-            if (const auto* record = std::get_if<coordinator::Record>(&entry)) {
+            if (const auto* record = std::get_if<coordinator::CoordinatorRecord>(&entry)) {
                 groups->replay(*record, at, committed);
             } else {
                 groups->end_transaction(std::get<wire::EndTransactionMarker>(entry), at, committed);
@@ -117,7 +117,7 @@ private:
 
     const config::BrokerConfig config_;
     const std::shared_ptr<GroupTrace> trace_;
-    std::vector<std::variant<coordinator::Record, wire::EndTransactionMarker>> log_;
+    std::vector<std::variant<coordinator::CoordinatorRecord, wire::EndTransactionMarker>> log_;
     metadata::MetadataImage image_;
     sim::Duration time_ = 0_s;
     std::uint64_t last_life_ = 0;

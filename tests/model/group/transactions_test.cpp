@@ -73,9 +73,9 @@ public:
         request.topics->emplace_back().name = "orders";
         request.topics->back().partition_indexes = {partition};
         const auto response = groups.fetch(request, as_of, require_stable);
-        const auto& answer = response.topics.at(0).partitions.at(0);
-        return answer.error_code == ErrorCode::kUnstableOffsetCommit ? kUnstable
-                                                                     : answer.committed_offset;
+        const auto& reply = response.topics.at(0).partitions.at(0);
+        return reply.error_code == ErrorCode::kUnstableOffsetCommit ? kUnstable
+                                                                    : reply.committed_offset;
     }
 };
 

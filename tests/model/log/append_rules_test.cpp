@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "model/wire/control_batch.h"
 #include "tests/model/log/log_world.h"
 
@@ -20,8 +20,8 @@ constexpr wire::ProducerStamp stamp(std::int32_t sequence, std::int16_t epoch = 
 }
 
 /// What a leader answers to that, as a client's: the offsets, or the error.
-std::string answer(sim::Fiber& fiber, PartitionLog& log, const std::vector<std::byte>& bytes,
-                   AppendOrigin origin = AppendOrigin::kClient) {
+std::string respond(sim::Fiber& fiber, PartitionLog& log, const std::vector<std::byte>& bytes,
+                    AppendOrigin origin = AppendOrigin::kClient) {
     const auto appended = log.append_as_leader(fiber, bytes, LeaderEpoch(1), origin);
     if (!appended) return std::string(to_string(appended.error()));
     return std::to_string(appended->first_offset.value()) + "-" +
@@ -34,23 +34,23 @@ TEST(AppendRulesTest, a_leader_refuses_what_clients_must_not_send) {
     config.max_message_bytes = 200;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
         const auto good = batch({"a", "b"});
-        EXPECT_EQ(answer(fiber, log, {}), "INVALID_RECORD") << "no batch";
-        EXPECT_EQ(answer(fiber, log, joined({good, good})), "INVALID_RECORD") << "two batches";
-        EXPECT_EQ(answer(fiber, log, batch({std::string(200, 'x')})), "MESSAGE_TOO_LARGE");
+        EXPECT_EQ(respond(fiber, log, {}), "INVALID_RECORD") << "no batch";
+        EXPECT_EQ(respond(fiber, log, joined({good, good})), "INVALID_RECORD") << "two batches";
+        EXPECT_EQ(respond(fiber, log, batch({std::string(200, 'x')})), "MESSAGE_TOO_LARGE");
         EXPECT_EQ(
-            answer(fiber, log, batch({.values = {"a"}, .options = {.base_offset = Offset(3)}})),
+            respond(fiber, log, batch({.values = {"a"}, .options = {.base_offset = Offset(3)}})),
             "INVALID_RECORD");
         auto corrupt = good;
         corrupt.back() ^= std::byte{1};
-        EXPECT_EQ(answer(fiber, log, corrupt), "CORRUPT_MESSAGE");
+        EXPECT_EQ(respond(fiber, log, corrupt), "CORRUPT_MESSAGE");
         auto cut = good;
         cut.pop_back();
-        EXPECT_EQ(answer(fiber, log, cut), "INVALID_RECORD") << "less than a batch";
+        EXPECT_EQ(respond(fiber, log, cut), "INVALID_RECORD") << "less than a batch";
         const auto marker = wire::end_transaction_batch(
             {}, {.producer_id = ProducerId(9), .producer_epoch = ProducerEpoch(0)});
-        EXPECT_EQ(answer(fiber, log, marker), "INVALID_RECORD");
-        EXPECT_EQ(answer(fiber, log, marker, AppendOrigin::kCoordinator), "0-0");
-        EXPECT_EQ(answer(fiber, log, good), "1-2");
+        EXPECT_EQ(respond(fiber, log, marker), "INVALID_RECORD");
+        EXPECT_EQ(respond(fiber, log, marker, AppendOrigin::kCoordinator), "0-0");
+        EXPECT_EQ(respond(fiber, log, good), "1-2");
     });
 }
 
@@ -58,21 +58,21 @@ TEST(AppendRulesTest, keys_timestamps_and_segment_size_have_their_rules) {
     LogConfig config;
     config.cleanup_compact = true;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(answer(fiber, log, batch({"no key"})), "INVALID_RECORD");
+        EXPECT_EQ(respond(fiber, log, batch({"no key"})), "INVALID_RECORD");
     });
     config = {};
     config.message_timestamp_before_max = sim::Duration::seconds(3600);
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(answer(fiber, log, batch({"from 1970"})), "INVALID_TIMESTAMP");
+        EXPECT_EQ(respond(fiber, log, batch({"from 1970"})), "INVALID_TIMESTAMP");
         const std::int64_t now_ms =
             fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
-        EXPECT_EQ(answer(fiber, log, batch({.values = {"a"}, .timestamp_ms = now_ms - 1000})),
+        EXPECT_EQ(respond(fiber, log, batch({.values = {"a"}, .timestamp_ms = now_ms - 1000})),
                   "0-0");
     });
     config = {};
     config.segment_bytes = 100;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(answer(fiber, log, batch({std::string(100, 'x')})), "RECORD_LIST_TOO_LARGE");
+        EXPECT_EQ(respond(fiber, log, batch({std::string(100, 'x')})), "RECORD_LIST_TOO_LARGE");
     });
 }
 
@@ -91,11 +91,11 @@ TEST(AppendRulesTest, log_append_time_replaces_the_producers) {
     });
 }
 
-/// The facts of batches that were appended.
+/// The events of batches that were appended.
 struct AppendsSeen final : sim::TraceSubscriber {
-    std::vector<BatchAppended> facts = {};
+    std::vector<BatchAppended> events = {};
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<BatchAppended>()) facts.push_back(*fact);
+        if (const auto* payload = event.as<BatchAppended>()) events.push_back(*payload);
     }
 };
 
@@ -109,16 +109,16 @@ TEST(AppendRulesTest, a_batch_that_is_altered_says_what_it_came_with) {
         world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
             LogConfig config;
             config.message_timestamp_type = type;
-            EXPECT_EQ(answer(fiber, *must_open(fiber, directory, orders(config)), sent), "0-0");
+            EXPECT_EQ(respond(fiber, *must_open(fiber, directory, orders(config)), sent), "0-0");
         });
         world.simulation().trace().unsubscribe(seen);
-        ASSERT_EQ(seen.facts.size(), 1u);
+        ASSERT_EQ(seen.events.size(), 1u);
         if (type == TimestampPolicy::kCreateTime) {
-            EXPECT_EQ(seen.facts[0].crc, sent_crc);
-            EXPECT_EQ(seen.facts[0].sent_crc, std::nullopt);
+            EXPECT_EQ(seen.events[0].crc, sent_crc);
+            EXPECT_EQ(seen.events[0].sent_crc, std::nullopt);
         } else {
-            EXPECT_NE(seen.facts[0].crc, sent_crc);
-            EXPECT_EQ(seen.facts[0].sent_crc, sent_crc);
+            EXPECT_NE(seen.events[0].crc, sent_crc);
+            EXPECT_EQ(seen.events[0].sent_crc, sent_crc);
         }
     }
 }
@@ -127,7 +127,7 @@ TEST(AppendRulesTest, a_batch_that_is_altered_says_what_it_came_with) {
 TEST(AppendRulesTest, sequences_of_an_idempotent_producer_are_validated) {
     with_log({}, [](sim::Fiber& fiber, PartitionLog& log) {
         const auto send = [&](std::int32_t sequence, int records = 1, std::int16_t epoch = 0) {
-            return answer(
+            return respond(
                 fiber, log,
                 batch({.values = std::vector<std::string>(static_cast<std::size_t>(records), "v"),
                        .options = {.producer = stamp(sequence, epoch)}}));
@@ -149,11 +149,11 @@ TEST(AppendRulesTest, sequences_of_an_idempotent_producer_are_validated) {
 TEST(AppendRulesTest, the_raft_leader_brings_offsets_and_epochs_that_have_to_fit) {
     with_log({}, [](sim::Fiber& fiber, PartitionLog& log) {
         const auto raft = [&](std::int64_t base, int epoch) {
-            return answer(fiber, log,
-                          batch({.values = {"r"},
-                                 .options = {.base_offset = Offset(base),
-                                             .leader_epoch = LeaderEpoch(epoch)}}),
-                          AppendOrigin::kRaftLeader);
+            return respond(fiber, log,
+                           batch({.values = {"r"},
+                                  .options = {.base_offset = Offset(base),
+                                              .leader_epoch = LeaderEpoch(epoch)}}),
+                           AppendOrigin::kRaftLeader);
         };
         EXPECT_EQ(raft(0, 1), "0-0");
         EXPECT_EQ(raft(0, 1), "OFFSET_OUT_OF_RANGE");
@@ -166,7 +166,7 @@ TEST(AppendRulesTest, flush_messages_makes_every_append_durable) {
     LogConfig config;
     config.flush_messages = 1;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(answer(fiber, log, batch({"a", "b"})), "0-1");
+        EXPECT_EQ(respond(fiber, log, batch({"a", "b"})), "0-1");
         EXPECT_EQ(log.recovery_point(), Offset(2));
     });
 }
@@ -175,17 +175,18 @@ TEST(AppendRulesTest, segments_roll_by_time_index_and_size) {
     LogConfig config;
     config.segment_ms = sim::Duration::seconds(10);
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        answer(fiber, log, batch({.values = {"a"}, .timestamp_ms = 1000}));
-        answer(fiber, log, batch({.values = {"b"}, .timestamp_ms = 11'000}));
+        respond(fiber, log, batch({.values = {"a"}, .timestamp_ms = 1000}));
+        respond(fiber, log, batch({.values = {"b"}, .timestamp_ms = 11'000}));
         EXPECT_EQ(log.segment_count(), 1u);
-        answer(fiber, log, batch({.values = {"c"}, .timestamp_ms = 11'001}));
+        respond(fiber, log, batch({.values = {"c"}, .timestamp_ms = 11'001}));
         EXPECT_EQ(log.segment_bases(), (std::vector<Offset>{Offset(0), Offset(2)}));
     });
     config = {};
     config.segment_index_bytes = 24;
     config.index_interval_bytes = 1;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
-        for (int i = 0; i < 5; ++i) answer(fiber, log, batch({.values = {"a"}, .timestamp_ms = i}));
+        for (int i = 0; i < 5; ++i)
+            respond(fiber, log, batch({.values = {"a"}, .timestamp_ms = i}));
         EXPECT_GT(log.segment_count(), 1u);
     });
 }

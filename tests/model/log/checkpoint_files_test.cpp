@@ -48,7 +48,7 @@ RC_GTEST_PROP(CheckpointFiles, every_uuid_comes_back, (std::uint64_t most, std::
     RC_ASSERT(read_uuid(to_string(Uuid(most, least))) == Uuid(most, least));
 }
 
-RC_GTEST_PROP(CheckpointFiles, any_text_is_read_or_refused, (const std::string& text)) {
+RC_GTEST_PROP(CheckpointFiles, any_text_is_read_or_rejected, (const std::string& text)) {
     for (const std::string& begin : {std::string(), std::string("0\n1\n"), std::string("0\n2\n")}) {
         if (const auto offsets = read_offsets(begin + text)) {
             RC_ASSERT(read_offsets(write_offsets(*offsets)) == offsets);

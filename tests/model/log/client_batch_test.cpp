@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/crc32c.h"
 #include "model/wire/record_batch_layout.h"
@@ -48,8 +48,8 @@ std::vector<std::byte> patched(std::vector<std::byte> batch, std::size_t at, T n
 }
 
 /// What a leader answers to a client: "0-1", or the error and the places of the invalid records.
-std::string client_answer(sim::Fiber& fiber, PartitionLog& log,
-                          const std::vector<std::byte>& records) {
+std::string client_response(sim::Fiber& fiber, PartitionLog& log,
+                            const std::vector<std::byte>& records) {
     const auto appended =
         log.append_as_leader(fiber, records, LeaderEpoch(1), AppendOrigin::kClient);
     if (appended) {
@@ -87,18 +87,18 @@ TEST(ClientBatchTest, each_invalid_record_is_named_and_a_wrong_time_decides_the_
     config.message_timestamp_before_max = sim::Duration::seconds(600);
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {
         const std::int64_t now = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
-        EXPECT_EQ(client_answer(fiber, log,
-                                batch_of({{.timestamp_ms = now},
-                                          {.key = std::nullopt, .timestamp_ms = now},
-                                          {.key = std::nullopt, .timestamp_ms = now}})),
+        EXPECT_EQ(client_response(fiber, log,
+                                  batch_of({{.timestamp_ms = now},
+                                            {.key = std::nullopt, .timestamp_ms = now},
+                                            {.key = std::nullopt, .timestamp_ms = now}})),
                   "INVALID_RECORD 1 2");
-        EXPECT_EQ(client_answer(fiber, log,
-                                batch_of({{.timestamp_ms = now},
-                                          {.key = std::nullopt, .timestamp_ms = now},
-                                          {.timestamp_ms = 5}},
-                                         {.compression = Compression::kLz4})),
+        EXPECT_EQ(client_response(fiber, log,
+                                  batch_of({{.timestamp_ms = now},
+                                            {.key = std::nullopt, .timestamp_ms = now},
+                                            {.timestamp_ms = 5}},
+                                           {.compression = Compression::kLz4})),
                   "INVALID_TIMESTAMP 1 2");
-        EXPECT_EQ(client_answer(fiber, log, batch_of({{.timestamp_ms = -1}})), "0-0")
+        EXPECT_EQ(client_response(fiber, log, batch_of({{.timestamp_ms = -1}})), "0-0")
             << "no timestamp";
         EXPECT_EQ(log.log_end_offset(), Offset(1));
     });
@@ -107,9 +107,10 @@ TEST(ClientBatchTest, each_invalid_record_is_named_and_a_wrong_time_decides_the_
 TEST(ClientBatchTest, by_default_the_past_is_open_and_the_future_ends_in_an_hour) {
     with_log({}, [](sim::Fiber& fiber, PartitionLog& log) {
         const std::int64_t now = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
-        EXPECT_EQ(client_answer(fiber, log, batch_of({{.timestamp_ms = 0}})), "0-0");
-        EXPECT_EQ(client_answer(fiber, log, batch_of({{.timestamp_ms = now + 3'000'000}})), "1-1");
-        EXPECT_EQ(client_answer(fiber, log, batch_of({{.timestamp_ms = now + 4'200'000}})),
+        EXPECT_EQ(client_response(fiber, log, batch_of({{.timestamp_ms = 0}})), "0-0");
+        EXPECT_EQ(client_response(fiber, log, batch_of({{.timestamp_ms = now + 3'000'000}})),
+                  "1-1");
+        EXPECT_EQ(client_response(fiber, log, batch_of({{.timestamp_ms = now + 4'200'000}})),
                   "INVALID_TIMESTAMP 0");
     });
 }
@@ -118,12 +119,12 @@ TEST(ClientBatchTest, only_the_log_itself_may_say_that_it_stamped_the_records) {
     const auto claims =
         patched(batch_of({{}}), layout::kAttributes, std::uint16_t{layout::kLogAppendTimeBit});
     with_log({}, [&](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(client_answer(fiber, log, claims), "0-0") << "the claim is dropped";
+        EXPECT_EQ(client_response(fiber, log, claims), "0-0") << "the claim is dropped";
     });
     LogConfig config;
     config.message_timestamp_type = TimestampPolicy::kLogAppendTime;
     with_log(config, [&](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(client_answer(fiber, log, claims), "INVALID_TIMESTAMP 0");
+        EXPECT_EQ(client_response(fiber, log, claims), "INVALID_TIMESTAMP 0");
     });
 }
 
@@ -134,9 +135,9 @@ TEST(ClientBatchTest, a_topic_with_a_codec_keeps_all_batches_in_it) {
         LogConfig config;
         config.compression = codec;
         with_log(config, [&](sim::Fiber& fiber, PartitionLog& log) {
-            EXPECT_EQ(client_answer(fiber, log, batch_of(records)), "0-1");
+            EXPECT_EQ(client_response(fiber, log, batch_of(records)), "0-1");
             EXPECT_EQ(
-                client_answer(fiber, log, batch_of(records, {.compression = Compression::kZstd})),
+                client_response(fiber, log, batch_of(records, {.compression = Compression::kZstd})),
                 "2-3");
             const std::string one = std::string(to_string(codec)) + "[3000 9000]";
             EXPECT_EQ(kept(fiber, log), one + " " + one);
@@ -153,8 +154,8 @@ TEST(ClientBatchTest, a_retry_is_known_though_the_broker_packed_the_batch_anew) 
         const auto sent =
             batch_of({{}, {}}, {.producer = wire::ProducerStamp{ProducerId(9), ProducerEpoch(0),
                                                                 Sequence(2'147'483'647)}});
-        EXPECT_EQ(client_answer(fiber, log, sent), "0-1");
-        EXPECT_EQ(client_answer(fiber, log, sent), "0-1");
+        EXPECT_EQ(client_response(fiber, log, sent), "0-1");
+        EXPECT_EQ(client_response(fiber, log, sent), "0-1");
         EXPECT_EQ(log.log_end_offset(), Offset(2));
     });
 }
@@ -166,12 +167,12 @@ TEST(ClientBatchTest, the_size_limit_holds_before_and_after_packing) {
     const auto packed =
         batch_of({{.value = std::string(3000, 'x')}}, {.compression = Compression::kGzip});
     with_log(config, [&](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(client_answer(fiber, log, large), "MESSAGE_TOO_LARGE");
-        EXPECT_EQ(client_answer(fiber, log, packed), "0-0");
+        EXPECT_EQ(client_response(fiber, log, large), "MESSAGE_TOO_LARGE");
+        EXPECT_EQ(client_response(fiber, log, packed), "0-0");
     });
     config.compression = Compression::kNone;
     with_log(config, [&](sim::Fiber& fiber, PartitionLog& log) {
-        EXPECT_EQ(client_answer(fiber, log, packed), "MESSAGE_TOO_LARGE");
+        EXPECT_EQ(client_response(fiber, log, packed), "MESSAGE_TOO_LARGE");
     });
 }
 
@@ -179,7 +180,7 @@ TEST(ClientBatchTest, headers_that_contradict_the_records_are_refused) {
     const auto good = batch_of({{}, {}});
     with_log({}, [&](sim::Fiber& fiber, PartitionLog& log) {
         const auto with = [&](std::size_t at, auto number) {
-            return client_answer(fiber, log, patched(good, at, number));
+            return client_response(fiber, log, patched(good, at, number));
         };
         EXPECT_EQ(with(layout::kRecordCount, std::int32_t{3}), "INVALID_RECORD");
         EXPECT_EQ(with(layout::kRecordCount, std::int32_t{-1}), "INVALID_RECORD");
@@ -200,10 +201,10 @@ TEST(ClientBatchTest, bytes_behind_the_batch_are_dropped_if_they_are_no_other) {
         auto records = batch_of({{}});
         const std::size_t size = records.size();
         records.resize(size + 5);
-        EXPECT_EQ(client_answer(fiber, log, records), "0-0");
+        EXPECT_EQ(client_response(fiber, log, records), "0-0");
         EXPECT_EQ(log.size_bytes(), static_cast<std::int64_t>(size));
         records.resize(size + 20);
-        EXPECT_EQ(client_answer(fiber, log, records), "CORRUPT_MESSAGE");
+        EXPECT_EQ(client_response(fiber, log, records), "CORRUPT_MESSAGE");
     });
 }
 
@@ -216,14 +217,14 @@ TEST(ClientBatchTest, after_a_restart_only_the_last_batch_of_a_producer_is_known
     };
     world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
         const auto log = must_open(fiber, directory);
-        for (int i = 0; i < 3; ++i) client_answer(fiber, *log, sent(i));
-        EXPECT_EQ(client_answer(fiber, *log, sent(1)), "1-1");
+        for (int i = 0; i < 3; ++i) client_response(fiber, *log, sent(i));
+        EXPECT_EQ(client_response(fiber, *log, sent(1)), "1-1");
     });
     world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
         const auto log = must_open(fiber, directory);
-        EXPECT_EQ(client_answer(fiber, *log, sent(2)), "2-2");
-        EXPECT_EQ(client_answer(fiber, *log, sent(1)), "OUT_OF_ORDER_SEQUENCE_NUMBER");
-        EXPECT_EQ(client_answer(fiber, *log, sent(3)), "3-3");
+        EXPECT_EQ(client_response(fiber, *log, sent(2)), "2-2");
+        EXPECT_EQ(client_response(fiber, *log, sent(1)), "OUT_OF_ORDER_SEQUENCE_NUMBER");
+        EXPECT_EQ(client_response(fiber, *log, sent(3)), "3-3");
     });
 }
 

@@ -429,7 +429,7 @@ void LogTrial::check_producers() {
             expect(fold.last_offset < front, fmt::format("producer {} is forgotten", id));
             continue;
         }
-        const ProducerBatch& last = found->second.batches.back();
+        const BatchMetadata& last = found->second.batches.back();
         expect(last.last_sequence.value() == fold.last_sequence, "a wrong last sequence");
         expect(last.last_offset.value() == fold.last_offset, "a wrong last offset");
         if (fold.txn_first_offset && *fold.txn_first_offset < front) continue;

@@ -30,8 +30,8 @@ struct Move {
     enum class Kind : std::uint8_t {
         kWrite,
         kDeliver,
-        kRepeat,  // Delivers a batch that was sent at any time.
-        kAnswer,  // Of the coordinator, that was held back.
+        kRepeat,    // Delivers a batch that was sent at any time.
+        kResponse,  // Of the coordinator, that was held back.
         kEnd,
         kMark,
         kRepeatMarker,
@@ -125,12 +125,12 @@ private:
             case Move::Kind::kRepeat:
                 if (!sent_.empty()) deliver(fiber, pick(sent_, move.a), move.a);
                 return;
-            case Move::Kind::kAnswer: {
+            case Move::Kind::kResponse: {
                 if (held_.empty()) return;
-                const auto answered =
+                const auto responded =
                     held_.begin() + static_cast<std::ptrdiff_t>(move.a % held_.size());
-                const Held held = *answered;
-                held_.erase(answered);
+                const Held held = *responded;
+                held_.erase(responded);
                 return append(fiber, held.batch, held.guard);
             }
             case Move::Kind::kEnd: return end(client, move.a % kClients, choice % 2 == 0);
@@ -203,7 +203,7 @@ private:
             written_.push_back({appended->first_offset, sent});
         }
         // Every fourth answer is lost.
-        if (++answers_ % 4 == 0) return;
+        if (++responses_ % 4 == 0) return;
         std::erase_if(waiting, [&](const SentBatch& each) { return each.value == sent.value; });
     }
 
@@ -314,7 +314,7 @@ private:
     std::shared_ptr<PartitionLog> log_;
     std::vector<TransactionalClient> clients_{kClients};
     int last_transaction_ = 0;
-    int answers_ = 0;
+    int responses_ = 0;
     std::vector<SentBatch> sent_;
     std::vector<Held> held_;
     std::vector<SentMarker> markers_;
@@ -331,7 +331,7 @@ rc::Gen<Move> any_move() {
         rc::gen::set(&Move::kind, rc::gen::weightedElement<Kind>({{6, Kind::kWrite},
                                                                   {9, Kind::kDeliver},
                                                                   {3, Kind::kRepeat},
-                                                                  {3, Kind::kAnswer},
+                                                                  {3, Kind::kResponse},
                                                                   {4, Kind::kEnd},
                                                                   {3, Kind::kMark},
                                                                   {1, Kind::kRepeatMarker},

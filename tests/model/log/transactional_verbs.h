@@ -72,7 +72,7 @@ private:
         TransactionContext terms;
         const std::int64_t guard = is_transactional ? numeral(words, 3) : 0;
         if (guard != 0) terms.guard = VerificationGuard(static_cast<std::uint64_t>(guard));
-        return told(
+        return reported(
             log.append_as_leader(fiber, batch(what), LeaderEpoch(0), AppendOrigin::kClient, terms));
     }
 
@@ -86,12 +86,12 @@ private:
              .producer_epoch = stamp.epoch,
              .coordinator_epoch =
                  words.size() > 4 ? static_cast<std::int32_t>(numeral(words, 4)) : 0});
-        return told(log.append_as_leader(
+        return reported(log.append_as_leader(
             fiber, marker, LeaderEpoch(0), AppendOrigin::kCoordinator,
             {.transaction_version = static_cast<std::int8_t>(numeral(words, 3))}));
     }
 
-    static std::string told(const sim::Result<AppendInfo, AppendError>& appended) {
+    static std::string reported(const sim::Result<AppendInfo, AppendError>& appended) {
         if (!appended) return "error: " + std::string(to_string(appended.error().code));
         return fmt::format("{}..{}{}", appended->first_offset.value(),
                            appended->last_offset.value(),

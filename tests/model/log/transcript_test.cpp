@@ -58,9 +58,9 @@ public:
         if (verb == "compact") return compact();
         if (verb == "transactions") return verify_transactions();
         if (verb == "crash" || verb == "power_loss") return die(verb);
-        std::string answer;
-        do_inside([&](sim::Fiber& fiber) { answer = act(fiber, words); });
-        return answer;
+        std::string response;
+        do_inside([&](sim::Fiber& fiber) { response = act(fiber, words); });
+        return response;
     }
 
 private:
@@ -114,7 +114,7 @@ private:
         if (verb == "append") return append(fiber, words);
         if (verb == "replicate") return replicate(fiber, words);
         if (verb == "begin_epoch") {
-            return told(log_->assign_epoch(fiber, epoch(words, 1), offset(words, 2)));
+            return reported(log_->assign_epoch(fiber, epoch(words, 1), offset(words, 2)));
         }
         if (verb == "epoch_end") return epoch_end(epoch(words, 1));
         if (verb == "high_watermark") {
@@ -122,16 +122,16 @@ private:
             return fmt::format("high watermark {}", log_->high_watermark().value());
         }
         if (verb == "log_start") {
-            return told(log_->maybe_increment_log_start_offset(fiber, offset(words, 1),
-                                                               LogStartReason::kDeleteRecords));
+            return reported(log_->maybe_increment_log_start_offset(fiber, offset(words, 1),
+                                                                   LogStartReason::kDeleteRecords));
         }
-        if (verb == "truncate") return told(log_->truncate_to(fiber, offset(words, 1)));
+        if (verb == "truncate") return reported(log_->truncate_to(fiber, offset(words, 1)));
         if (verb == "restart_at") {
-            return told(log_->truncate_fully_and_start_at(fiber, offset(words, 1)));
+            return reported(log_->truncate_fully_and_start_at(fiber, offset(words, 1)));
         }
-        if (verb == "flush") return told(log_->flush(fiber));
-        if (verb == "roll") return told(log_->roll(fiber));
-        if (verb == "retain") return told(log_->delete_old_segments(fiber));
+        if (verb == "flush") return reported(log_->flush(fiber));
+        if (verb == "roll") return reported(log_->roll(fiber));
+        if (verb == "retain") return reported(log_->delete_old_segments(fiber));
         if (verb == "read") return read(fiber, words);
         if (verb == "put") return put(fiber, words);
         if (verb == "clean") return clean(fiber);
@@ -193,8 +193,8 @@ private:
     }
 
     template <class T>
-    static std::string told(const PartitionLog::Result<T>& answer) {
-        return answer ? "" : text_of(answer.error());
+    static std::string reported(const PartitionLog::Result<T>& response) {
+        return response ? "" : text_of(response.error());
     }
     static LeaderEpoch epoch(const Words& words, std::size_t at) {
         return LeaderEpoch(static_cast<std::int32_t>(number(words, at)));

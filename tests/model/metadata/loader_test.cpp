@@ -3,21 +3,21 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "model/facts/metadata.h"
+#include "model/events/metadata.h"
 #include "sim/simulation.h"
 #include "tests/model/metadata/random_log.h"
 
 namespace assize::model::metadata {
 namespace {
 
-/// A process that emits facts, and these facts.
+/// A process that emits events, and these events.
 class LoaderWorld : public sim::TraceSubscriber {
 public:
     LoaderWorld() { simulation.trace().subscribe(*this); }
     ~LoaderWorld() override { simulation.trace().unsubscribe(*this); }
 
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<MetadataApplied>()) facts.push_back(*fact);
+        if (const auto* payload = event.as<MetadataApplied>()) events.push_back(*payload);
     }
 
     /// Adds a batch after the last one.
@@ -39,7 +39,7 @@ public:
         fiber.sleep_until(sim::MonotonicInstant::never());
     });
     sim::Incarnation incarnation = process.incarnation();
-    std::vector<MetadataApplied> facts;
+    std::vector<MetadataApplied> events;
     std::int64_t end = 0;
 };
 
@@ -57,13 +57,13 @@ TEST(MetadataLoaderTest, batches_make_one_step_and_a_fact_says_what_is_in_it) {
     EXPECT_EQ(step.image(), loader.image());
     EXPECT_EQ(loader.image().applied, (LogPosition{LeaderEpoch(4), Offset(3)}));
 
-    ASSERT_EQ(world.facts.size(), 1u);
-    EXPECT_EQ(world.facts[0].node, 3);
-    EXPECT_EQ(world.facts[0].from, 0);
-    EXPECT_EQ(world.facts[0].end, 4);
-    EXPECT_EQ(world.facts[0].epochs, (std::vector<std::int64_t>{1, 4}));
-    EXPECT_EQ(world.facts[0].epoch_begins, (std::vector<std::int64_t>{0, 3}));
-    EXPECT_EQ(world.facts[0].digest, digest(log.image()));
+    ASSERT_EQ(world.events.size(), 1u);
+    EXPECT_EQ(world.events[0].node, 3);
+    EXPECT_EQ(world.events[0].from, 0);
+    EXPECT_EQ(world.events[0].end, 4);
+    EXPECT_EQ(world.events[0].epochs, (std::vector<std::int64_t>{1, 4}));
+    EXPECT_EQ(world.events[0].epoch_begins, (std::vector<std::int64_t>{0, 3}));
+    EXPECT_EQ(world.events[0].digest, digest(log.image()));
 }
 
 TEST(MetadataLoaderTest, a_metadata_transaction_is_one_step_or_none) {
@@ -123,8 +123,8 @@ RC_GTEST_PROP(MetadataLoaderTest, snapshots_and_records_lead_to_the_same_image,
     RC_ASSERT(by_snapshot.load(*by_records.image().applied, records).has_value());
     by_snapshot.take_step(world.incarnation);
     RC_ASSERT(by_snapshot.image() == by_records.image());
-    RC_ASSERT(world.facts[0].digest == world.facts[1].digest);
-    RC_ASSERT(world.facts[0].end == world.facts[1].end);
+    RC_ASSERT(world.events[0].digest == world.events[1].digest);
+    RC_ASSERT(world.events[0].end == world.events[1].end);
 }
 
 }  // namespace

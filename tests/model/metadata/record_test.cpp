@@ -18,7 +18,7 @@ RC_GTEST_PROP(MetadataRecordTest, what_is_encoded_decodes_to_the_same, (std::uin
     }
 }
 
-RC_GTEST_PROP(MetadataRecordTest, any_bytes_are_read_or_refused,
+RC_GTEST_PROP(MetadataRecordTest, any_bytes_are_read_or_rejected,
               (std::uint64_t seed, const std::vector<std::uint8_t>& noise)) {
     RandomLog log(seed);
     const wire::Bytes good = encode(log.next());
@@ -42,18 +42,19 @@ TEST(MetadataRecordTest, frame_is_version_id_and_version_of_the_record) {
 }
 
 TEST(MetadataRecordTest, records_of_another_frame_or_kind_are_refused) {
-    const auto refused = [](std::vector<std::byte> bytes) {
+    const auto rejected = [](std::vector<std::byte> bytes) {
         const auto decoded = decode(wire::Bytes(std::move(bytes)));
         return decoded ? "read" : decoded.error().message;
     };
     using std::byte;
-    EXPECT_EQ(refused({}), "bytes that are not a metadata record");
-    EXPECT_EQ(refused({byte{2}, byte{20}, byte{0}, byte{0}}),
+    EXPECT_EQ(rejected({}), "bytes that are not a metadata record");
+    EXPECT_EQ(rejected({byte{2}, byte{20}, byte{0}, byte{0}}),
               "bytes that are not a metadata record");
-    EXPECT_EQ(refused({byte{1}, byte{99}, byte{0}, byte{0}}), "record type 99 is not supported");
-    EXPECT_EQ(refused({byte{1}, byte{20}, byte{9}, byte{0}}), "version 9 of NoOpRecord is unknown");
-    EXPECT_EQ(refused({byte{1}, byte{20}, byte{0}}), "NoOpRecord cannot be read");
-    EXPECT_EQ(refused({byte{1}, byte{20}, byte{0}, byte{0}, byte{0}}),
+    EXPECT_EQ(rejected({byte{1}, byte{99}, byte{0}, byte{0}}), "record type 99 is not supported");
+    EXPECT_EQ(rejected({byte{1}, byte{20}, byte{9}, byte{0}}),
+              "version 9 of NoOpRecord is unknown");
+    EXPECT_EQ(rejected({byte{1}, byte{20}, byte{0}}), "NoOpRecord cannot be read");
+    EXPECT_EQ(rejected({byte{1}, byte{20}, byte{0}, byte{0}, byte{0}}),
               "NoOpRecord has trailing bytes");
 }
 

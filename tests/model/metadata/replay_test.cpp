@@ -67,7 +67,7 @@ TEST(MergeTest, each_field_replaces_what_was_there) {
     EXPECT_EQ(after.leader_epoch, LeaderEpoch(5));
 }
 
-std::string refusal(const MetadataImage& image, const MetadataRecord& record) {
+std::string rejection(const MetadataImage& image, const MetadataRecord& record) {
     MetadataImage after = image;
     const auto touched = replay(after, record);
     EXPECT_EQ(after, image) << "what is refused changes nothing";
@@ -80,35 +80,36 @@ TEST(ReplayTest, what_does_not_fit_is_refused) {
     topic.name = "orders";
     topic.topic_id = Uuid(0, 7);
     ASSERT_TRUE(replay(image, topic));
-    EXPECT_EQ(refusal(image, topic), "topic orders already exists");
+    EXPECT_EQ(rejection(image, topic), "topic orders already exists");
 
     wire::PartitionRecord partition;
     partition.topic_id = Uuid(0, 7);
     partition.partition_id = 1;
-    EXPECT_EQ(refusal(image, partition), "partition 1 comes before partitions with lower numbers");
+    EXPECT_EQ(rejection(image, partition),
+              "partition 1 comes before partitions with lower numbers");
     partition.partition_id = 0;
     partition.replicas = {1};
-    EXPECT_EQ(refusal(image, partition), "0 directories for 1 replicas");
+    EXPECT_EQ(rejection(image, partition), "0 directories for 1 replicas");
     partition.directories.emplace_back();
     partition.leader = 2;
-    EXPECT_EQ(refusal(image, partition), "leader 2 is not a replica");
+    EXPECT_EQ(rejection(image, partition), "leader 2 is not a replica");
 
     wire::PartitionChangeRecord change;
     change.topic_id = Uuid(0, 7);
     change.partition_id = 0;
-    EXPECT_EQ(refusal(image, change),
+    EXPECT_EQ(rejection(image, change),
               "changed partition 0 of topic AAAAAAAAAAAAAAAAAAAABw does not exist");
 
     wire::FenceBrokerRecord fence;
     fence.id = 1;
     fence.epoch = 4;
-    EXPECT_EQ(refusal(image, fence), "broker 1 is not registered with epoch 4");
+    EXPECT_EQ(rejection(image, fence), "broker 1 is not registered with epoch 4");
 
     wire::ProducerIdsRecord ids;
-    EXPECT_EQ(refusal(image, ids), "producer ids decrease from 0 to 0");
+    EXPECT_EQ(rejection(image, ids), "producer ids decrease from 0 to 0");
     wire::ConfigRecord config;
     config.resource_type = 8;
-    EXPECT_EQ(refusal(image, config), "resources of type 8 have no configuration");
+    EXPECT_EQ(rejection(image, config), "resources of type 8 have no configuration");
 }
 
 TEST(ReplayTest, a_topic_takes_its_configs_along) {

@@ -142,8 +142,8 @@ std::string in_digits(const std::vector<BrokerIds>& placed) {
 TEST(ReplicaPlacerTest, a_large_topic_uses_as_many_sets_of_brokers_as_in_kafka) {
     struct Expected {
         std::string_view racks;
-        std::size_t sets_least;
-        std::size_t sets_most;
+        std::size_t min_sets;
+        std::size_t max_sets;
     };
     constexpr int kSeeds = 1000;
     for (const Expected& expected : {Expected{"xyzxyz", 4, 8}, Expected{"------", 14, 20}}) {
@@ -155,7 +155,7 @@ TEST(ReplicaPlacerTest, a_large_topic_uses_as_many_sets_of_brokers_as_in_kafka) 
             std::set<std::set<BrokerId>> sets;
             for (const BrokerIds& replicas : *placed)
                 sets.emplace(replicas.begin(), replicas.end());
-            in_range += sets.size() >= expected.sets_least && sets.size() <= expected.sets_most;
+            in_range += sets.size() >= expected.min_sets && sets.size() <= expected.max_sets;
             destroyed += sets.contains({BrokerId(0), BrokerId(1), BrokerId(2)});
         }
         EXPECT_GE(in_range, kSeeds * 99 / 100) << expected.racks;
@@ -220,16 +220,16 @@ TEST(ReplicaPlacerTest, with_zookeeper_too_many_replicas_are_rejected) {
 
 TEST(ReplicaPlacerTest, what_cannot_be_placed_is_refused) {
     sim::Random random(1);
-    const auto refused = [&](const std::vector<UsableBroker>& brokers, std::int32_t factor) {
+    const auto rejected = [&](const std::vector<UsableBroker>& brokers, std::int32_t factor) {
         const auto placed = place_replicas(brokers, 1, factor, random);
         EXPECT_EQ(placed.error().code, wire::ErrorCode::kInvalidReplicationFactor);
         return placed.error().message;
     };
-    EXPECT_EQ(refused({{BrokerId(1), std::nullopt, false}}, 0),
+    EXPECT_EQ(rejected({{BrokerId(1), std::nullopt, false}}, 0),
               "Invalid replication factor 0: the replication factor must be positive.");
-    EXPECT_EQ(refused({{BrokerId(1), std::nullopt, true}}, 1),
+    EXPECT_EQ(rejected({{BrokerId(1), std::nullopt, true}}, 1),
               "Unable to replicate the partition 1 time(s): All brokers are currently fenced.");
-    EXPECT_EQ(refused({{BrokerId(1), std::nullopt, false}}, 2),
+    EXPECT_EQ(rejected({{BrokerId(1), std::nullopt, false}}, 2),
               "Unable to replicate the partition 2 time(s): The target replication factor of 2 "
               "cannot be reached because only 1 broker(s) are registered.");
 }

@@ -163,18 +163,18 @@ RC_GTEST_PROP(FetchSessionTest, both_ends_agree_on_what_is_wanted_whatever_is_lo
             follower.on_failure();
             continue;
         }
-        wire::FetchResponse answer;
+        wire::FetchResponse response;
         if (context) {
             RC_ASSERT(context->partitions->active().size() == wanted.size());
             for (const auto& [rank, each] : context->partitions->active()) {
                 RC_ASSERT(wanted.at({each->key.topic_id, each->key.partition}).fetch_offset ==
                           each->fetch.fetch_offset.value());
             }
-            answer.session_id = context->session ? context->session->id : 0;
+            response.session_id = context->session ? context->session->id : 0;
         } else {
-            answer.error_code = context.error();
+            response.error_code = context.error();
         }
-        RC_ASSERT(follower.on_response(answer) == context.has_value());
+        RC_ASSERT(follower.on_response(response) == context.has_value());
     }
 }
 

@@ -49,7 +49,7 @@ TEST_F(FetchSetTest, a_record_ends_the_wait_of_a_fetch_that_skipped_its_partitio
     const sim::Instant began = world_.sim.now();
     world_.node(1).process->spawn([&](sim::Fiber& fiber) {
         fiber.sleep(2_s);
-        world_.begin_to_produce(1, "b", Acks::kAll, [](const AppendedPartition&) {});
+        world_.begin_to_produce(1, "b", RequiredAcks::kAll, [](const AppendedPartition&) {});
     });
     fetch();
     EXPECT_LT(world_.sim.now() - began, 3_s);
@@ -82,7 +82,7 @@ TEST_F(FetchSetTest, a_follower_was_caught_up_at_the_last_fetch_that_skipped_the
     const sim::WallInstant cut_at = wall_time();
     const sim::RuleGuard cut = world_.isolate(2);
     world_.sim.run_for(10_s);
-    world_.produce(1, {"b"}, Acks::kLeader);
+    world_.produce(1, {"b"}, RequiredAcks::kLeader);
     EXPECT_GT(follower.last_caught_up(), cut_at - 1_s);
     EXPECT_LT(follower.last_caught_up(), cut_at + 1_s);
 }

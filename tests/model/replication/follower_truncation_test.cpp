@@ -98,10 +98,11 @@ void reconcile(const EpochLog& leader, std::int32_t leader_epoch, EpochLog& foll
         RC_ASSERT(asked < 100);
         const LeaderEpochCache own = epochs_of(follower);
         const Offset end(static_cast<std::int64_t>(follower.size()));
-        const auto answer = leaders.end_offset_for(*own.latest_epoch(), leader_end);
-        const bool diverges = answer && (answer->epoch < *own.latest_epoch() || answer->end < end);
-        if (answer && !diverges) return;
-        const Truncation truncation = truncation_for(answer, own, {Offset(0), end, Offset(0)});
+        const auto response = leaders.end_offset_for(*own.latest_epoch(), leader_end);
+        const bool diverges =
+            response && (response->epoch < *own.latest_epoch() || response->end < end);
+        if (response && !diverges) return;
+        const Truncation truncation = truncation_for(response, own, {Offset(0), end, Offset(0)});
         RC_ASSERT(truncation.to <= end);
         RC_ASSERT(truncation.to < end);  // Each step makes progress, or there was none to make.
         follower.resize(static_cast<std::size_t>(truncation.to.value()));

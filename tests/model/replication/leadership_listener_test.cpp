@@ -15,17 +15,17 @@ namespace {
 class Notes final : public LeadershipListener {
 public:
     void on_elected(const std::shared_ptr<Partition>& partition, LeaderEpoch epoch) override {
-        told.push_back(to_string(partition->partition()) + " elected in " +
-                       std::to_string(epoch.value()));
+        reported.push_back(to_string(partition->partition()) + " elected in " +
+                           std::to_string(epoch.value()));
     }
     void on_resigned(const Partition& partition) override {
-        told.push_back(to_string(partition.partition()) + " resigned");
+        reported.push_back(to_string(partition.partition()) + " resigned");
     }
 
-    std::vector<std::string> told;
+    std::vector<std::string> reported;
 };
 
-using Told = std::vector<std::string>;
+using Reported = std::vector<std::string>;
 
 TEST(LeadershipListenerTest, each_leader_epoch_and_its_end_are_told_once) {
     Notes notes;
@@ -33,13 +33,13 @@ TEST(LeadershipListenerTest, each_leader_epoch_and_its_end_are_told_once) {
     world.replicas(1).add_listener(notes);
     world.create_orders({1, 2});
     world.sim.run_for(1_s);
-    EXPECT_EQ(notes.told, Told{"orders-0 elected in 0"});
+    EXPECT_EQ(notes.reported, Reported{"orders-0 elected in 0"});
     world.elect(1);
     world.sim.run_for(1_s);
     world.elect(2);
     world.sim.run_for(1_s);
-    EXPECT_EQ(notes.told,
-              (Told{"orders-0 elected in 0", "orders-0 elected in 1", "orders-0 resigned"}));
+    EXPECT_EQ(notes.reported,
+              (Reported{"orders-0 elected in 0", "orders-0 elected in 1", "orders-0 resigned"}));
 }
 
 TEST(LeadershipListenerTest, a_change_of_the_isr_is_no_election) {
@@ -51,7 +51,7 @@ TEST(LeadershipListenerTest, a_change_of_the_isr_is_no_election) {
     shrinking.isr = std::vector<std::int32_t>{1};
     world.change(shrinking);
     world.sim.run_for(1_s);
-    EXPECT_EQ(notes.told, Told{"orders-0 elected in 0"});
+    EXPECT_EQ(notes.reported, Reported{"orders-0 elected in 0"});
 }
 
 TEST(LeadershipListenerTest, a_failed_directory_ends_a_leadership_without_any_metadata) {
@@ -62,7 +62,7 @@ TEST(LeadershipListenerTest, a_failed_directory_ends_a_leadership_without_any_me
     world.sim.run_for(1_s);
     world.log(1).directory().fail(sim::DiskError::kIo, "test");
     world.sim.run_for(1_ms);
-    EXPECT_EQ(notes.told, (Told{"orders-0 elected in 0", "orders-0 resigned"}));
+    EXPECT_EQ(notes.reported, (Reported{"orders-0 elected in 0", "orders-0 resigned"}));
 }
 
 TEST(LeadershipListenerTest, a_deleted_topic_and_a_shutdown_end_a_leadership) {
@@ -72,11 +72,11 @@ TEST(LeadershipListenerTest, a_deleted_topic_and_a_shutdown_end_a_leadership) {
     world.create_orders({1});
     world.delete_orders();
     world.sim.run_for(1_s);
-    EXPECT_EQ(notes.told, (Told{"orders-0 elected in 0", "orders-0 resigned"}));
+    EXPECT_EQ(notes.reported, (Reported{"orders-0 elected in 0", "orders-0 resigned"}));
     world.create_orders({1});
     world.sim.run_for(1_s);
     world.replicas(1).shut_down();
-    EXPECT_EQ(notes.told.size(), 4u);
+    EXPECT_EQ(notes.reported.size(), 4u);
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ struct FetchCase {
     const char* story;
     PartitionFetch fetch;
     std::optional<FollowerIdentity> follower;
-    std::string answer;
+    std::string response;
 };
 
 std::string text_of(const FetchedPartition& found) {
@@ -45,9 +45,9 @@ PartitionFetch from(std::int64_t offset, std::optional<std::int32_t> epoch = std
 
 /// Broker 1 has led in epoch 0 with one record, and leads in epoch 1 with another: its log ends
 /// at 2. Brokers 2 and 3 follow.
-class FetchRefusalTest : public testing::Test {
+class FetchRejectionTest : public testing::Test {
 protected:
-    FetchRefusalTest() : world_(3) {
+    FetchRejectionTest() : world_(3) {
         world_.create_orders({1, 2, 3});
         world_.produce(1, {"a"});
         world_.elect(1);
@@ -61,11 +61,11 @@ protected:
         FetchParams params{.max_bytes = 1000};
         params.follower = follower;
         if (follower) params.isolation = log::FetchIsolation::kLogEnd;
-        std::string answer;
+        std::string response;
         world_.on(broker, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
-            answer = text_of(fetch_orders(fiber, replicas, params, fetch));
+            response = text_of(fetch_orders(fiber, replicas, params, fetch));
         });
-        return answer;
+        return response;
     }
     FollowerIdentity follower(std::int32_t broker) {
         return {BrokerId(broker), world_.node(broker).epoch};
@@ -74,19 +74,19 @@ protected:
     ReplicationWorld world_;
 };
 
-TEST_F(FetchRefusalTest, a_good_fetch_is_answered) {
+TEST_F(FetchRejectionTest, a_good_fetch_is_answered) {
     EXPECT_EQ(fetch(1, from(2, 1, 1), follower(2)), "ok");
     EXPECT_EQ(fetch(1, from(0)), "ok");
 }
 
-TEST_F(FetchRefusalTest, the_leader_epoch_is_looked_at_first) {
+TEST_F(FetchRejectionTest, the_leader_epoch_is_looked_at_first) {
     EXPECT_EQ(fetch(1, from(99, 0, 9), follower(9)), "FENCED_LEADER_EPOCH");
     EXPECT_EQ(fetch(1, from(99, 2, 9), follower(9)), "UNKNOWN_LEADER_EPOCH");
     EXPECT_EQ(fetch(2, from(0, 0)), "FENCED_LEADER_EPOCH");
     EXPECT_EQ(fetch(2, from(0, 2)), "UNKNOWN_LEADER_EPOCH");
 }
 
-TEST_F(FetchRefusalTest, leadership_is_checked_before_the_replica_and_its_broker_epoch) {
+TEST_F(FetchRejectionTest, leadership_is_checked_before_the_replica_and_its_broker_epoch) {
     EXPECT_EQ(fetch(2, from(99, 1, 9), follower(9)), "NOT_LEADER_OR_FOLLOWER");
     EXPECT_EQ(fetch(1, from(99, 1, 9), follower(9)), "UNKNOWN_LEADER_EPOCH");
     // KIP-903.
@@ -94,7 +94,7 @@ TEST_F(FetchRefusalTest, leadership_is_checked_before_the_replica_and_its_broker
     EXPECT_EQ(fetch(1, from(99, 1, 9), earlier), "NOT_LEADER_OR_FOLLOWER");
 }
 
-TEST_F(FetchRefusalTest, divergence_is_checked_before_the_offset_range) {
+TEST_F(FetchRejectionTest, divergence_is_checked_before_the_offset_range) {
     EXPECT_EQ(fetch(1, from(99, 1, 9), follower(2)), "OFFSET_OUT_OF_RANGE");  // No such epoch.
     EXPECT_EQ(fetch(1, from(2, 1, 0), follower(2)), "diverges at 0 until 1");
     EXPECT_EQ(fetch(1, from(99, 1, 1), follower(2)), "diverges at 1 until 2");
@@ -102,7 +102,7 @@ TEST_F(FetchRefusalTest, divergence_is_checked_before_the_offset_range) {
     EXPECT_EQ(fetch(1, from(99)), "OFFSET_OUT_OF_RANGE");
 }
 
-TEST_F(FetchRefusalTest, what_is_refused_says_nothing_about_the_follower) {
+TEST_F(FetchRejectionTest, what_is_refused_says_nothing_about_the_follower) {
     const auto isolated = world_.isolate(2);
     world_.sim.run_for(1_s);
     const auto end = [&] {
@@ -133,13 +133,13 @@ TEST_P(ReactionTest, a_leader_reverts_waits_or_retries_after_a_refused_isr_chang
     config.replica_lag_time_max = 10_s;
     ReplicationWorld world(2, config);
     world.create_orders({1, 2});
-    world.refuse_isr_changes = GetParam().error;
+    world.reject_isr_changes = GetParam().error;
     world.crash(2);
-    world.produce(1, {"a"}, Acks::kLeader);
+    world.produce(1, {"a"}, RequiredAcks::kLeader);
     world.sim.run_for(12_s);
     while (world.isr_changes_asked == 0) world.sim.run_for(10_ms);
     world.sim.run_for(1_s);
-    EXPECT_EQ(world.facts.count("isr_change_reverted"), GetParam().is_taken_back ? 1u : 0u);
+    EXPECT_EQ(world.events.count("isr_change_reverted"), GetParam().is_taken_back ? 1u : 0u);
     EXPECT_EQ(world.isr_changes_asked > 1, GetParam().is_asked_again);
     EXPECT_EQ(world.orders(1).leader_state()->isr().pending(), !GetParam().is_taken_back);
     EXPECT_EQ(world.orders(1).leader_state()->isr().maximal().size(), 2u);
@@ -165,7 +165,7 @@ TEST(PartitionTest, a_leader_whose_clock_went_back_keeps_a_silent_follower_in_th
     world.create_orders({1, 2});
     world.node(1).host->jump_wall_clock(-(3600_s));
     const auto cut_off = world.isolate(2);
-    world.produce(1, {"a"}, Acks::kLeader);
+    world.produce(1, {"a"}, RequiredAcks::kLeader);
     world.sim.run_for(60_s);
     EXPECT_EQ(world.truth().isr.size(), 2u);
     world.node(1).host->jump_wall_clock(3600_s);
@@ -220,7 +220,7 @@ TEST(PartitionTest, a_replica_in_a_failed_directory_answers_storage_error_and_ot
         {.path = "*", .operation = sim::DiskOperation::kWrite, .effect = sim::disk_fault::Fails{}});
     EXPECT_EQ(world.produce(1, {"b"}).error, ErrorCode::kKafkaStorageError);
     world.sim.run_for(1_s);
-    EXPECT_EQ(world.produce(1, {"c"}, Acks::kLeader).error, ErrorCode::kKafkaStorageError);
+    EXPECT_EQ(world.produce(1, {"c"}, RequiredAcks::kLeader).error, ErrorCode::kKafkaStorageError);
     EXPECT_EQ(world.consume(1, 0).error, ErrorCode::kKafkaStorageError);
     EXPECT_TRUE(world.orders(1).is_offline());
     world.elect(2, std::vector<std::int32_t>{2});
@@ -234,10 +234,10 @@ TEST(PartitionTest, a_follower_whose_directory_fails_fetches_no_more) {
     world.create_orders({1, 2});
     const auto fault = world.node(2).host->disk().install(
         {.path = "*", .operation = sim::DiskOperation::kWrite, .effect = sim::disk_fault::Fails{}});
-    world.produce(1, {"a"}, Acks::kLeader);
+    world.produce(1, {"a"}, RequiredAcks::kLeader);
     world.sim.run_for(1_s);
     EXPECT_TRUE(world.orders(2).is_offline());
-    EXPECT_EQ(world.facts.count("fetcher_stopped"), 1u);
+    EXPECT_EQ(world.events.count("fetcher_stopped"), 1u);
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ AppendedPartition produced_to_leader_alone(std::optional<PlantedBug> bug) {
     ReplicationWorld world(2, with(bug));
     world.create_orders({1, 2});
     const auto cut_off = world.isolate(2);
-    return world.produce(1, {"a"}, Acks::kAll, 1_s);
+    return world.produce(1, {"a"}, RequiredAcks::kAll, 1_s);
 }
 
 TEST(PlantedBugsTest, acknowledge_before_isr_tells_the_producer_what_the_leader_alone_has) {
@@ -36,7 +36,7 @@ Offset high_watermark_of_leader_alone(std::optional<PlantedBug> bug) {
     ReplicationWorld world(2, with(bug));
     world.create_orders({1, 2});
     const auto cut_off = world.isolate(2);
-    world.produce(1, {"a"}, Acks::kLeader);
+    world.produce(1, {"a"}, RequiredAcks::kLeader);
     return world.log(1).high_watermark();
 }
 

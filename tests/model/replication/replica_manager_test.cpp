@@ -31,7 +31,7 @@ TEST(ReplicaManagerTest, a_consumer_sees_what_is_committed_only) {
     world.create_orders({1, 2});
     world.produce(1, {"a"});
     const auto cut_off = world.isolate(2);
-    world.produce(1, {"b"}, Acks::kLeader);
+    world.produce(1, {"b"}, RequiredAcks::kLeader);
     EXPECT_EQ(world.log(1).log_end_offset(), Offset(2));
     const FetchedPartition all = world.consume(1, 0);
     EXPECT_EQ(all.high_watermark, Offset(1));
@@ -107,7 +107,7 @@ TEST(ReplicaManagerTest, a_consumer_is_sent_to_the_replica_in_its_rack_which_ser
     const auto served = world.consume(2, 0, in_rack);
     EXPECT_FALSE(served.records.empty());
     EXPECT_EQ(served.high_watermark, Offset(1));
-    EXPECT_EQ(world.facts.of("follower_read_served"),
+    EXPECT_EQ(world.events.of("follower_read_served"),
               Values{"broker=2 leader_epoch=0 begin=0 end=1 high_watermark=1"});
     // Who cannot be sent on is not served by a follower.
     EXPECT_EQ(world.consume(2, 0).error, ErrorCode::kNotLeaderOrFollower);
@@ -118,14 +118,14 @@ TEST(ReplicaManagerTest, records_are_deleted_when_all_live_replicas_have_deleted
     world.create_orders({1, 2});
     world.produce(1, {"a"});
     world.produce(1, {"b"});
-    std::string answer;
+    std::string response;
     world.on(1, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
         const auto deleted =
             replicas.delete_records(fiber, {{kOrders, Offset(1)}}, fiber.after(10_s))[0];
         EXPECT_EQ(deleted.error, ErrorCode::kNone);
-        answer = std::to_string(deleted.low_watermark.value_or(Offset(-1)).value());
+        response = std::to_string(deleted.low_watermark.value_or(Offset(-1)).value());
     });
-    EXPECT_EQ(answer, "1");
+    EXPECT_EQ(response, "1");
     EXPECT_EQ(world.log(2).log_start_offset(), Offset(1));
     EXPECT_EQ(world.consume(1, 0).error, ErrorCode::kOffsetOutOfRange);
 }
@@ -153,7 +153,7 @@ TEST(ReplicaManagerTest,
     world.change(removing);
     world.sim.run_for(2_s);
     EXPECT_TRUE(world.replicas(2).partitions().empty());
-    EXPECT_EQ(world.facts.of("replica_stopped"),
+    EXPECT_EQ(world.events.of("replica_stopped"),
               Values{"broker=2 leader_epoch=0 error=NOT_LEADER_OR_FOLLOWER"});
     EXPECT_EQ(world.produce(1, {"b"}).error, ErrorCode::kNone);
     EXPECT_EQ(world.values(3), (Values{"a", "b"}));
@@ -177,7 +177,7 @@ TEST(ReplicaManagerTest,
     EXPECT_EQ(consumed->error, ErrorCode::kUnknownTopicOrPartition);
     EXPECT_TRUE(world.replicas(1).partitions().empty());
     EXPECT_EQ(world.produce(1, {"b"}).error, ErrorCode::kUnknownTopicOrPartition);
-    EXPECT_EQ(world.facts.count("log_set_aside"), 1u);
+    EXPECT_EQ(world.events.count("log_set_aside"), 1u);
 }
 
 TEST(ReplicaManagerTest, a_refused_expansion_is_reverted_and_tried_again) {
@@ -191,12 +191,12 @@ TEST(ReplicaManagerTest, a_refused_expansion_is_reverted_and_tried_again) {
     world.crash(2);
     world.produce(1, {"a"});
     EXPECT_EQ(world.truth().isr.size(), 1u);
-    world.refuse_isr_changes = ErrorCode::kIneligibleReplica;
+    world.reject_isr_changes = ErrorCode::kIneligibleReplica;
     world.start(2);
     world.sim.run_for(2_s);
-    EXPECT_GE(world.facts.count("isr_change_reverted"), 1u);
+    EXPECT_GE(world.events.count("isr_change_reverted"), 1u);
     EXPECT_EQ(world.orders(1).leader_state()->isr().committed().size(), 1u);
-    world.refuse_isr_changes = std::nullopt;
+    world.reject_isr_changes = std::nullopt;
     world.sim.run_for(2_s);
     EXPECT_EQ(world.truth().isr.size(), 2u);
 }
@@ -208,14 +208,14 @@ TEST(ReplicaManagerTest, a_lower_minimum_in_sync_commits_what_waited_for_it) {
     ReplicationWorld world(2, config);
     world.create_orders({1, 2});
     world.crash(2);
-    world.produce(1, {"a"}, Acks::kLeader);
+    world.produce(1, {"a"}, RequiredAcks::kLeader);
     world.sim.run_for(4_s);
     EXPECT_EQ(world.truth().isr.size(), 1u);
     EXPECT_EQ(world.log(1).high_watermark(), Offset(0));
     world.set_topic_config("min.insync.replicas", "1");
     world.sim.run_for(1_s);
     EXPECT_EQ(world.log(1).high_watermark(), Offset(1));
-    EXPECT_EQ(world.facts.of("min_isr_changed"), Values{"broker=1 leader_epoch=0 from=2 to=1"});
+    EXPECT_EQ(world.events.of("min_isr_changed"), Values{"broker=1 leader_epoch=0 from=2 to=1"});
 }
 
 TEST(ReplicaManagerTest, no_more_must_be_in_sync_than_there_are_replicas) {
@@ -226,7 +226,7 @@ TEST(ReplicaManagerTest, no_more_must_be_in_sync_than_there_are_replicas) {
     world.set_topic_config("min.insync.replicas", "3");
     world.set_topic_config("min.insync.replicas", "5");
     world.sim.run_for(1_s);
-    EXPECT_EQ(world.facts.of("min_isr_changed"), Values{"broker=1 leader_epoch=0 from=2 to=3"});
+    EXPECT_EQ(world.events.of("min_isr_changed"), Values{"broker=1 leader_epoch=0 from=2 to=3"});
 }
 
 // Two long polls of half a second each and their answers, and nothing else.
@@ -234,9 +234,9 @@ TEST(ReplicaManagerTest, an_idle_follower_costs_two_fetches_a_second) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
     world.sim.run_for(10_s);
-    const std::uint64_t facts = world.sim.trace().size();
+    const std::uint64_t events = world.sim.trace().size();
     world.sim.run_for(10_s);
-    EXPECT_EQ(world.sim.trace().size() - facts, 10u * 2u * 4u);  // Each fetch is four facts.
+    EXPECT_EQ(world.sim.trace().size() - events, 10u * 2u * 4u);  // Each fetch is four events.
 }
 
 }  // namespace

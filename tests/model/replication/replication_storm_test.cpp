@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "model/facts/log.h"
-#include "model/facts/replication.h"
+#include "model/events/log.h"
+#include "model/events/replication.h"
 #include "model/log/partition_log.h"
 #include "sim/random.h"
 #include "tests/model/replication/replication_world.h"
@@ -19,15 +19,15 @@ namespace {
 
 using wire::ErrorCode;
 
-/// Looks at each fact for what must never be.
+/// Looks at each event for what must never be.
 class Watchman final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {
-        if (const auto* fact = event.as<BecameLeader>()) on_leader(*fact);
-        if (const auto* fact = event.as<HighWatermarkMoved>()) on_high_watermark(*fact);
-        if (const auto* fact = event.as<TruncationDecided>()) on_truncation(*fact);
-        if (const auto* fact = event.as<IsrChangeProposed>()) on_proposal(*fact);
-        if (const auto* fact = event.as<ProduceCommitted>()) on_commit(*fact);
+        if (const auto* payload = event.as<BecameLeader>()) on_leader(*payload);
+        if (const auto* payload = event.as<HighWatermarkMoved>()) on_high_watermark(*payload);
+        if (const auto* payload = event.as<TruncationDecided>()) on_truncation(*payload);
+        if (const auto* payload = event.as<IsrChangeProposed>()) on_proposal(*payload);
+        if (const auto* payload = event.as<ProduceCommitted>()) on_commit(*payload);
         if (event.as<FetcherStarted>()) started += 1;
     }
 
@@ -37,31 +37,31 @@ public:
     int started = 0;
 
 private:
-    void on_leader(const BecameLeader& fact) {  // `one_leader_per_epoch`
-        const auto known = leaders_.emplace(fact.leader_epoch, fact.broker).first->second;
-        if (known != fact.broker) complain("two leaders in an epoch");
-        if (fact.start_offset < Offset(committed))
+    void on_leader(const BecameLeader& event) {  // `one_leader_per_epoch`
+        const auto known = leaders_.emplace(event.leader_epoch, event.broker).first->second;
+        if (known != event.broker) complain("two leaders in an epoch");
+        if (event.start_offset < Offset(committed))
             complain("new_leader_has_committed: a leader lacks what is committed");
     }
-    void on_high_watermark(const HighWatermarkMoved& fact) {  // `isr_reaches_high_watermark`
-        if (fact.reason != HighWatermarkReason::kLeader) return;
-        if (fact.to < fact.from) complain("a leader's high watermark went back");
-        committed = std::max(committed, fact.to);
+    void on_high_watermark(const HighWatermarkMoved& event) {  // `isr_reaches_high_watermark`
+        if (event.reason != HighWatermarkReason::kLeader) return;
+        if (event.to < event.from) complain("a leader's high watermark went back");
+        committed = std::max(committed, event.to);
     }
     // `isr_keeps_committed`, for what the follower knows to be committed: a zombie's tail may begin
     // below what the others have committed meanwhile, and is none of it.
-    void on_truncation(const TruncationDecided& fact) {
+    void on_truncation(const TruncationDecided& event) {
         truncations += 1;
-        if (fact.to < fact.high_watermark) complain("what is committed is cut off");
+        if (event.to < event.high_watermark) complain("what is committed is cut off");
     }
-    void on_proposal(const IsrChangeProposed& fact) {  // `joins_isr_when_caught_up`
-        if (!fact.joining) return;
-        if (*fact.joining_end < fact.high_watermark) complain("one joins below the watermark");
-        if (*fact.joining_end < fact.leader_epoch_start) complain("one joins below the epoch");
+    void on_proposal(const IsrChangeProposed& event) {  // `joins_isr_when_caught_up`
+        if (!event.joining) return;
+        if (*event.joining_end < event.high_watermark) complain("one joins below the watermark");
+        if (*event.joining_end < event.leader_epoch_start) complain("one joins below the epoch");
     }
-    void on_commit(const ProduceCommitted& fact) {  // `acks_all_waits_for_isr`
-        if (fact.high_watermark <= fact.last_offset) complain("told before it was committed");
-        if (fact.maximal_isr < fact.min_isr) complain("told with too few in sync");
+    void on_commit(const ProduceCommitted& event) {  // `acks_all_waits_for_isr`
+        if (event.high_watermark <= event.last_offset) complain("told before it was committed");
+        if (event.maximal_isr < event.min_isr) complain("told with too few in sync");
     }
     void complain(const std::string& what) { complaints.push_back(what); }
 
@@ -74,7 +74,7 @@ class Storm {
 public:
     explicit Storm(std::uint64_t seed)
         : world_(3, config(), seed), random_(world_.sim.random("storm")) {
-        world_.sim.trace().unsubscribe(world_.facts);
+        world_.sim.trace().unsubscribe(world_.emitted);
         world_.sim.trace().subscribe(watchman);
         world_.create_orders({1, 2, 3});
     }
@@ -126,9 +126,11 @@ private:
         // Mostly to the leader, but somebody may not know.
         if (random_.below(4) != 0 && world_.truth().leader) broker = world_.truth().leader->value();
         const std::string value = fmt::format("{}", next_value_++);
-        const Acks acks = random_.below(4) == 0 ? Acks::kLeader : Acks::kAll;
+        const RequiredAcks acks =
+            random_.below(4) == 0 ? RequiredAcks::kLeader : RequiredAcks::kAll;
         world_.begin_to_produce(broker, value, acks, [this, value, acks](const auto& result) {
-            if (result.error == ErrorCode::kNone && acks == Acks::kAll) acknowledged.insert(value);
+            if (result.error == ErrorCode::kNone && acks == RequiredAcks::kAll)
+                acknowledged.insert(value);
         });
     }
     void crash(std::int32_t broker) {

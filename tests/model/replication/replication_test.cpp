@@ -32,7 +32,7 @@ TEST(ReplicationTest, what_is_acknowledged_by_all_is_on_all_replicas_and_committ
     world.sim.run_for(1_s);
     EXPECT_EQ(world.log(2).high_watermark(), Offset(2));
     EXPECT_EQ(world.log(3).high_watermark(), Offset(2));
-    EXPECT_EQ(world.facts.of("produce_committed"),
+    EXPECT_EQ(world.events.of("produce_committed"),
               Values{"broker=1 leader_epoch=0 first_offset=0 last_offset=1 high_watermark=2 "
                      "maximal_isr=3 min_isr=1"});
 }
@@ -60,7 +60,7 @@ TEST(ReplicationTest, a_follower_that_is_gone_leaves_the_isr_and_joins_it_again_
     world.sim.run_for(3_s);
     EXPECT_EQ(world.truth().isr, ids({1, 2, 3}));
     EXPECT_EQ(world.values(3), (Values{"a", "b"}));
-    const auto proposed = world.facts.of("isr_change_proposed");
+    const auto proposed = world.events.of("isr_change_proposed");
     ASSERT_EQ(proposed.size(), 2u);
     EXPECT_EQ(proposed[0],
               "broker=1 leader_epoch=0 partition_epoch=0 isr=[1,2,3] proposed=[1,2] "
@@ -78,13 +78,13 @@ TEST(ReplicationTest, below_the_minimum_in_sync_nothing_is_appended_and_nothing_
     world.produce(1, {"a"});
     world.crash(2);
     world.crash(3);
-    EXPECT_EQ(world.produce(1, {"b"}, Acks::kLeader).error, ErrorCode::kNone);
+    EXPECT_EQ(world.produce(1, {"b"}, RequiredAcks::kLeader).error, ErrorCode::kNone);
     world.sim.run_for(5_s);
     EXPECT_EQ(world.truth().isr, ids({1}));
     EXPECT_EQ(world.produce(1, {"c"}).error, ErrorCode::kNotEnoughReplicas);
     EXPECT_EQ(world.values(1), (Values{"a", "b"}));
     EXPECT_EQ(world.log(1).high_watermark(), Offset(1));
-    EXPECT_EQ(world.facts.of("produce_failed"),
+    EXPECT_EQ(world.events.of("produce_failed"),
               Values{"broker=1 leader_epoch=0 first_offset=none last_offset=none "
                      "error=NOT_ENOUGH_REPLICAS isr=1 min_isr=2"});
 
@@ -117,7 +117,7 @@ TEST(ReplicationTest, a_zombie_leader_acknowledges_nothing_to_all_and_cuts_off_i
         world.elect(2, std::vector<std::int32_t>{2, 3});
         world.sim.run_for(5_s);
         // It still believes that it leads.
-        EXPECT_EQ(world.produce(1, {"zombie"}, Acks::kLeader).error, ErrorCode::kNone);
+        EXPECT_EQ(world.produce(1, {"zombie"}, RequiredAcks::kLeader).error, ErrorCode::kNone);
         EXPECT_EQ(world.produce(1, {"zombie too"}).error, ErrorCode::kRequestTimedOut);
         EXPECT_EQ(world.produce(2, {"b"}).error, ErrorCode::kNone);
         EXPECT_EQ(world.log(1).high_watermark(), Offset(1));
@@ -127,7 +127,7 @@ TEST(ReplicationTest, a_zombie_leader_acknowledges_nothing_to_all_and_cuts_off_i
     world.sim.run_for(10_s);
     for (const std::int32_t broker : {1, 2, 3}) EXPECT_EQ(world.values(broker), (Values{"a", "b"}));
     EXPECT_EQ(world.truth().isr, ids({2, 3, 1}));
-    EXPECT_EQ(world.facts.of("truncation_decided"),
+    EXPECT_EQ(world.events.of("truncation_decided"),
               Values{"broker=1 leader_epoch=2 to=1 log_end=3 high_watermark=1 cause=divergence"});
 }
 
@@ -136,8 +136,9 @@ TEST(ReplicationTest, a_request_that_waits_is_told_when_the_leader_ceases_to_lea
     world.create_orders({1, 2});
     const auto cut_off = world.isolate(1);
     world.sim.at(world.sim.now() + 2_s, [&] { world.elect(2, std::vector<std::int32_t>{2}); });
-    EXPECT_EQ(world.produce(1, {"a"}, Acks::kAll, 30_s).error, ErrorCode::kNotLeaderOrFollower);
-    EXPECT_EQ(world.facts.of("produce_failed"),
+    EXPECT_EQ(world.produce(1, {"a"}, RequiredAcks::kAll, 30_s).error,
+              ErrorCode::kNotLeaderOrFollower);
+    EXPECT_EQ(world.events.of("produce_failed"),
               Values{"broker=1 leader_epoch=0 first_offset=0 last_offset=0 "
                      "error=NOT_LEADER_OR_FOLLOWER isr=0 min_isr=0"});
     EXPECT_EQ(world.produce(1, {"b"}).error, ErrorCode::kNotLeaderOrFollower);
@@ -168,13 +169,13 @@ TEST(ReplicationTest, a_new_leader_tells_no_latest_offset_until_it_knows_what_is
     world.elect(2);
     world.sim.run_for(1_s);
     const auto latest = [&](log::FetchIsolation isolation) {
-        std::string answer;
+        std::string response;
         world.on(2, [&](sim::Fiber& fiber, ReplicaManager& replicas) {
             const auto found = replicas.list_offset(
                 fiber, kOrders, {.timestamp_ms = log::kLatestTimestamp, .isolation = isolation});
-            answer = found ? std::to_string((*found)->offset.value()) : to_string(found.error());
+            response = found ? std::to_string((*found)->offset.value()) : to_string(found.error());
         });
-        return answer;
+        return response;
     };
     EXPECT_EQ(latest(log::FetchIsolation::kHighWatermark), "OFFSET_NOT_AVAILABLE");
     EXPECT_EQ(latest(log::FetchIsolation::kLogEnd), "1");
@@ -202,7 +203,7 @@ TEST(ReplicationTest, after_an_unclean_election_the_others_cut_off_what_the_lead
     world.sim.run_for(5_s);
     EXPECT_EQ(world.values(1), (Values{"a", "x"}));
     EXPECT_EQ(world.values(2), (Values{"a", "x"}));
-    EXPECT_EQ(world.facts.count("truncation_decided"), 1u);
+    EXPECT_EQ(world.events.count("truncation_decided"), 1u);
 }
 
 TEST(ReplicationTest, a_follower_that_lost_its_disk_copies_everything_again) {

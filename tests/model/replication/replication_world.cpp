@@ -28,7 +28,7 @@
 
 namespace assize::model::replication {
 
-// --- Facts.
+// --- Events.
 
 namespace {
 
@@ -60,19 +60,19 @@ private:
 
 }  // namespace
 
-void FactLog::on_event(const sim::Event& event) {
+void RecordedEvents::on_event(const sim::Event& event) {
     FieldPrinter printer;
-    event.kind.read_fields(event.fact, printer);
-    facts_.emplace_back(event.kind.name, printer.line);
+    event.kind.read_fields(event.payload, printer);
+    events_.emplace_back(event.kind.name, printer.line);
 }
 
-std::size_t FactLog::count(std::string_view name) const {
+std::size_t RecordedEvents::count(std::string_view name) const {
     return of(name).size();
 }
 
-std::vector<std::string> FactLog::of(std::string_view name) const {
+std::vector<std::string> RecordedEvents::of(std::string_view name) const {
     std::vector<std::string> lines;
-    for (const auto& [kind, line] : facts_) {
+    for (const auto& [kind, line] : events_) {
         if (kind == name) lines.push_back(line);
     }
     return lines;
@@ -206,14 +206,14 @@ wire::AlterPartitionResponse ReplicationWorld::alter_partition(
     const auto& asked = request.topics.at(0).partitions.at(0);
     auto& topic = response.topics.emplace_back();
     topic.topic_id = request.topics.at(0).topic_id;
-    auto& answer = topic.partitions.emplace_back();
-    answer.partition_index = asked.partition_index;
-    if (refuse_isr_changes) {
-        answer.error_code = *refuse_isr_changes;
+    auto& reply = topic.partitions.emplace_back();
+    reply.partition_index = asked.partition_index;
+    if (reject_isr_changes) {
+        reply.error_code = *reject_isr_changes;
     } else if (asked.leader_epoch < truth().leader_epoch.value()) {
-        answer.error_code = wire::ErrorCode::kFencedLeaderEpoch;
+        reply.error_code = wire::ErrorCode::kFencedLeaderEpoch;
     } else if (asked.partition_epoch < truth().partition_epoch.value()) {
-        answer.error_code = wire::ErrorCode::kInvalidUpdateVersion;
+        reply.error_code = wire::ErrorCode::kInvalidUpdateVersion;
     } else {
         wire::PartitionChangeRecord record;
         record.isr.emplace();
@@ -222,17 +222,17 @@ wire::AlterPartitionResponse ReplicationWorld::alter_partition(
             const bool is_current =
                 member.broker_epoch < 0 || broker->epoch == BrokerEpoch(member.broker_epoch);
             if (!broker->is_active() || !is_current) {
-                answer.error_code = wire::ErrorCode::kIneligibleReplica;
+                reply.error_code = wire::ErrorCode::kIneligibleReplica;
                 return response;
             }
             record.isr->push_back(member.broker_id);
         }
         change(record);
     }
-    answer.leader_id = truth().leader ? truth().leader->value() : -1;
-    answer.leader_epoch = truth().leader_epoch.value();
-    answer.partition_epoch = truth().partition_epoch.value();
-    answer.isr = metadata::to_wire(truth().isr);
+    reply.leader_id = truth().leader ? truth().leader->value() : -1;
+    reply.leader_epoch = truth().leader_epoch.value();
+    reply.partition_epoch = truth().partition_epoch.value();
+    reply.isr = metadata::to_wire(truth().isr);
     return response;
 }
 
@@ -244,7 +244,7 @@ ReplicationWorld::ReplicationWorld(std::int32_t brokers, config::BrokerConfig co
            .link = {.latency = sim::LatencyDistribution::fixed(1_ms),
                     .bytes_per_second = 1'000'000'000'000}}),
       config_(std::move(config)) {
-    sim.trace().subscribe(facts);
+    sim.trace().subscribe(events);
     for (std::int32_t id = 1; id <= brokers; ++id) {
         sim::Host& host = sim.add_host({.name = fmt::format("b{}", id)});
         nodes_.push_back({.id = BrokerId(id), .host = &host});
@@ -267,8 +267,9 @@ void ReplicationWorld::start(std::int32_t broker) {
 
 namespace {
 
-rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body,
-                          ReplicaManager& replicas, FetchSessionCache& sessions) {
+rpc::HandlerResult respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                           wire::Reader& body, ReplicaManager& replicas,
+                           FetchSessionCache& sessions) {
     const std::int16_t version = context.header.api_version;
     if (context.header.api_key == wire::ApiKey::kFetch) {
         const auto request = wire::decode<wire::FetchRequest>(body, version);
@@ -332,7 +333,7 @@ void ReplicationWorld::run_broker(sim::Fiber& fiber, Node& node) {
          .apis = rpc::ApiVersionTable(
              {{wire::ApiKey::kFetch, 4, 17}, {wire::ApiKey::kListOffsets, 1, 9}})},
         [&](sim::Fiber& worker, const rpc::RequestContext& context, wire::Reader& body) {
-            return answer(worker, context, body, replicas, sessions);
+            return respond(worker, context, body, replicas, sessions);
         });
     tasks.spawn([&](sim::Fiber& worker) { static_cast<void>(server.serve(worker)); });
 
@@ -385,7 +386,8 @@ wire::Bytes batch_of(const std::vector<std::string>& values) {
 
 }  // namespace
 
-void ReplicationWorld::begin_to_produce(std::int32_t broker, const std::string& value, Acks acks,
+void ReplicationWorld::begin_to_produce(std::int32_t broker, const std::string& value,
+                                        RequiredAcks acks,
                                         std::function<void(const AppendedPartition&)> then) {
     if (!node(broker).replicas) return;
     node(broker).process->spawn(
@@ -396,8 +398,8 @@ void ReplicationWorld::begin_to_produce(std::int32_t broker, const std::string& 
 }
 
 AppendedPartition ReplicationWorld::produce(std::int32_t broker,
-                                            const std::vector<std::string>& values, Acks acks,
-                                            sim::Duration timeout) {
+                                            const std::vector<std::string>& values,
+                                            RequiredAcks acks, sim::Duration timeout) {
     const wire::Bytes records = batch_of(values);
     std::optional<AppendedPartition> result;
     on(broker, [&](sim::Fiber& fiber, ReplicaManager& replicas) {

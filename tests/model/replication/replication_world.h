@@ -27,16 +27,16 @@ inline const TopicPartition kOrders{"orders", 0};
 FetchedPartition fetch_orders(sim::Fiber& fiber, ReplicaManager& replicas,
                               const FetchParams& params, const PartitionFetch& fetch);
 
-/// Facts by name, and what the tests look at in them.
-class FactLog final : public sim::TraceSubscriber {
+/// Events by name, and what the tests look at in them.
+class RecordedEvents final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override;
     std::size_t count(std::string_view name) const;
-    /// The facts of one name, as `field=value` in the order of the fields.
+    /// The events of one name, as `field=value` in the order of the fields.
     std::vector<std::string> of(std::string_view name) const;
 
 private:
-    std::vector<std::pair<std::string, std::string>> facts_;
+    std::vector<std::pair<std::string, std::string>> events_;
 };
 
 /// Brokers with real logs and connections, and a test that decides in place of a controller.
@@ -55,7 +55,7 @@ public:
                               std::uint64_t seed = 1);
     ~ReplicationWorld();
 
-    FactLog facts;  // Outlives the simulation.
+    RecordedEvents events;  // Outlives the simulation.
 
 private:
     sim::Condition changed_;  // So do those who wait for it.
@@ -81,7 +81,7 @@ public:
     /// It hears of what it has missed.
     void let_hear(std::int32_t broker);
     /// What the controller answers to the next AlterPartition requests, if not the truth.
-    std::optional<wire::ErrorCode> refuse_isr_changes = std::nullopt;
+    std::optional<wire::ErrorCode> reject_isr_changes = std::nullopt;
     bool controller_is_away = false;
     int isr_changes_asked = 0;
     void delete_orders();
@@ -98,9 +98,9 @@ public:
     // What clients do. Each runs the simulation until it is answered.
 
     AppendedPartition produce(std::int32_t broker, const std::vector<std::string>& values,
-                              Acks acks = Acks::kAll, sim::Duration timeout = 10_s);
+                              RequiredAcks acks = RequiredAcks::kAll, sim::Duration timeout = 10_s);
     /// As produce, but does not wait: `then` is told the result, unless the broker dies before.
-    void begin_to_produce(std::int32_t broker, const std::string& value, Acks acks,
+    void begin_to_produce(std::int32_t broker, const std::string& value, RequiredAcks acks,
                           std::function<void(const AppendedPartition&)> then);
     /// Runs this on a fiber of that broker, to its end.
     void on(std::int32_t broker, std::function<void(sim::Fiber&, ReplicaManager&)> body);

@@ -33,7 +33,7 @@ public:
             rpc::Server({.port = kCoordinatorPort,
                          .apis = rpc::ApiVersionTable({{wire::ApiKey::kAddPartitionsToTxn, 0, 5}})},
                         [this](sim::Fiber& task, const rpc::RequestContext& context,
-                               wire::Reader& body) { return answer(task, context, body); })
+                               wire::Reader& body) { return respond(task, context, body); })
                 .serve(fiber);
         });
     }
@@ -63,8 +63,8 @@ public:
     log::PartitionLog& log() { return world_.log(1); }
 
 private:
-    rpc::HandlerResult answer(sim::Fiber& fiber, const rpc::RequestContext& context,
-                              wire::Reader& body) {
+    rpc::HandlerResult respond(sim::Fiber& fiber, const rpc::RequestContext& context,
+                               wire::Reader& body) {
         const auto request =
             wire::decode<wire::AddPartitionsToTxnRequest>(body, context.header.api_version);
         fiber.sleep(10_ms);
@@ -75,10 +75,10 @@ private:
             auto& result = response.results_by_transaction.emplace_back();
             result.transactional_id = transaction.transactional_id;
             for (const auto& topic : transaction.topics) {
-                auto& answers = result.topic_results.emplace_back();
-                answers.name = topic.name;
+                auto& responses = result.topic_results.emplace_back();
+                responses.name = topic.name;
                 for (const std::int32_t partition : topic.partitions) {
-                    answers.results_by_partition.push_back(
+                    responses.results_by_partition.push_back(
                         {.partition_index = partition,
                          .partition_error_code = errors[transaction.transactional_id]});
                 }
@@ -146,11 +146,11 @@ TEST(TransactionVerificationTest, tells_old_clients_what_they_know) {
 
 TEST(TransactionVerificationTest, sends_one_request_at_a_time_with_one_entry_for_each_id) {
     VerificationWorld world;
-    std::map<std::string, ErrorCode> answers;
+    std::map<std::string, ErrorCode> responses;
     world.run([&](sim::Fiber& fiber, TransactionVerification& verification, sim::TaskGroup& tasks) {
         const auto begin = [&](const std::string& name, const std::string& id, std::int16_t epoch) {
             tasks.spawn([&, name, id, epoch](sim::Fiber& task) {
-                answers[name] =
+                responses[name] =
                     verify(task, verification, producer(id, epoch), Operation::kAddPartition).error;
             });
             fiber.sleep(100_us);
@@ -164,7 +164,7 @@ TEST(TransactionVerificationTest, sends_one_request_at_a_time_with_one_entry_for
         fiber.sleep(100_ms);
     });
     EXPECT_EQ(world.asked, (std::vector<std::string>{"a add ", "b add c add "}));
-    EXPECT_EQ(answers,
+    EXPECT_EQ(responses,
               (std::map<std::string, ErrorCode>{{"first", ErrorCode::kNone},
                                                 {"second", ErrorCode::kNetworkException},
                                                 {"retry", ErrorCode::kInvalidProducerEpoch},

@@ -12,16 +12,16 @@ namespace {
 Texts asked_under(sim::FrameRule::Predicate predicate, sim::Occurrence occurrence) {
     World world;
     world.serve();
-    Texts answers;
+    Texts responses;
     const auto rule = world.sim.network().install(std::make_unique<sim::FrameRule>(
         "test", std::move(predicate), occurrence, sim::Verdict::drop()));
     world.use([&](sim::Fiber& fiber, Client& client) {
         for (const char* what : {"one", "two", "three"}) {
-            answers.push_back(asked(fiber, client, what));
+            responses.push_back(asked(fiber, client, what));
         }
     });
     world.sim.run_for(10_s);
-    return answers;
+    return responses;
 }
 
 TEST(FramesThat, request_an_api_are_picked_by_its_key) {

@@ -49,10 +49,10 @@ RC_GTEST_PROP(Garbage, harms_no_server, ()) {
         }
     });
     world.sim.run_for(10_s);
-    std::string answer;
-    world.use([&](sim::Fiber& fiber, Client& client) { answer = asked(fiber, client, "well"); });
+    std::string response;
+    world.use([&](sim::Fiber& fiber, Client& client) { response = asked(fiber, client, "well"); });
     world.sim.run_for(1_s);
-    RC_ASSERT(answer == "well");
+    RC_ASSERT(response == "well");
 }
 
 RC_GTEST_PROP(Garbage, harms_no_client, ()) {
@@ -64,11 +64,11 @@ RC_GTEST_PROP(Garbage, harms_no_client, ()) {
         (void)connection->receive(fiber, 1000);
         (void)connection->send(fiber, std::move(bytes));
     });
-    std::string answer;
-    world.use([&](sim::Fiber& fiber, Client& client) { answer = asked(fiber, client, "x"); });
+    std::string response;
+    world.use([&](sim::Fiber& fiber, Client& client) { response = asked(fiber, client, "x"); });
     world.sim.run_for(10_s);
-    RC_ASSERT(answer.size() > 2u);
-    RC_ASSERT(answer.front() == '<');
+    RC_ASSERT(response.size() > 2u);
+    RC_ASSERT(response.front() == '<');
 }
 
 }  // namespace

@@ -12,20 +12,20 @@ using Bytes = std::vector<std::byte>;
 
 // Sends frames one after another over one connection. Returns the sizes of the responses, and how
 // the connection ended.
-std::string answers_to(World& world, std::vector<Bytes> frames) {
-    std::string told;
+std::string responses_to(World& world, std::vector<Bytes> frames) {
+    std::string reported;
     world.a.start("raw", [&](sim::Fiber& fiber) {
         auto connection = world.sim.network().connect(fiber, world.server);
         for (Bytes& frame : frames) {
             connection->send(fiber, std::move(frame));
-            const auto answer = connection->receive(fiber, 1 << 20, fiber.after(3_s));
-            if (!told.empty()) told += " ";
-            told += answer ? "answer" : std::string(to_string(answer.error()));
-            if (!answer) return;
+            const auto response = connection->receive(fiber, 1 << 20, fiber.after(3_s));
+            if (!reported.empty()) reported += " ";
+            reported += response ? "answer" : std::string(to_string(response.error()));
+            if (!response) return;
         }
     });
     world.sim.run_for(10_s);
-    return told;
+    return reported;
 }
 
 Bytes request(wire::ApiKey key, std::int16_t version) {
@@ -45,17 +45,17 @@ Bytes request(wire::ApiKey key, std::int16_t version) {
 TEST(Server, a_request_may_come_in_pieces) {
     World world;
     world.serve();
-    std::string told;
+    std::string reported;
     world.a.start("raw", [&](sim::Fiber& fiber) {
         auto connection = world.sim.network().connect(fiber, world.server);
         for (const B byte : request(wire::ApiKey::kMetadata, kVersion)) {
             connection->send(fiber, {byte});
             fiber.sleep(2_ms);
         }
-        told = connection->receive(fiber, 1000) ? "answer" : "none";
+        reported = connection->receive(fiber, 1000) ? "answer" : "none";
     });
     world.sim.run_for(10_s);
-    EXPECT_EQ(told, "answer");
+    EXPECT_EQ(reported, "answer");
 }
 
 TEST(Server, bytes_that_are_no_request_close_their_connection_with_a_fact) {
@@ -78,23 +78,23 @@ TEST(Server, bytes_that_are_no_request_close_their_connection_with_a_fact) {
     for (const Case& one : cases) {
         World world;
         world.serve();
-        EXPECT_NE(answers_to(world, {one.frame}), "answer") << one.what;
-        EXPECT_EQ(world.facts.count("request_refused"), 1u) << one.what;
+        EXPECT_NE(responses_to(world, {one.frame}), "answer") << one.what;
+        EXPECT_EQ(world.events.count("request_refused"), 1u) << one.what;
     }
 }
 
 TEST(Server, a_bad_request_harms_no_other_connection) {
     World world;
     world.serve();
-    Texts answers;
+    Texts responses;
     world.use([&](sim::Fiber& fiber, Client& client) {
         auto pending = client.send(fiber, ask("slow"), kVersion);
-        answers.push_back(text_of(pending->get(fiber)));
-        answers.push_back(asked(fiber, client, "two"));
+        responses.push_back(text_of(pending->get(fiber)));
+        responses.push_back(asked(fiber, client, "two"));
     });
-    EXPECT_EQ(answers_to(world, {request(wire::ApiKey::kMetadata, 99)}), "end");
-    EXPECT_EQ(answers, (Texts{"slow", "two"}));
-    EXPECT_EQ(world.facts.count("connection_opened"), 2u);
+    EXPECT_EQ(responses_to(world, {request(wire::ApiKey::kMetadata, 99)}), "end");
+    EXPECT_EQ(responses, (Texts{"slow", "two"}));
+    EXPECT_EQ(world.events.count("connection_opened"), 2u);
 }
 
 TEST(Server, a_version_of_api_versions_that_is_unknown_is_answered_with_those_that_are_known) {
@@ -104,9 +104,9 @@ TEST(Server, a_version_of_api_versions_that_is_unknown_is_answered_with_those_th
     world.a.start("raw", [&](sim::Fiber& fiber) {
         auto connection = world.sim.network().connect(fiber, world.server);
         connection->send(fiber, request(wire::ApiKey::kApiVersions, 77));
-        auto answer = connection->receive(fiber, 1000);
-        ASSERT_TRUE(answer);
-        wire::Reader reader(wire::Bytes(std::move(*answer)));
+        auto reply = connection->receive(fiber, 1000);
+        ASSERT_TRUE(reply);
+        wire::Reader reader(wire::Bytes(std::move(*reply)));
         reader.int32();
         EXPECT_EQ(reader.int32(), 1);  // The correlation id, in a header without tags.
         response = *wire::decode<wire::ApiVersionsResponse>(reader, 0);
@@ -117,20 +117,20 @@ TEST(Server, a_version_of_api_versions_that_is_unknown_is_answered_with_those_th
     ASSERT_EQ(response->api_keys.size(), 1u);
     EXPECT_EQ(response->api_keys[0].api_key, 18);
     EXPECT_EQ(response->api_keys[0].max_version, 3);
-    EXPECT_EQ(world.facts.count("request_refused"), 0u);
+    EXPECT_EQ(world.events.count("request_refused"), 0u);
 }
 
 TEST(Server, a_request_that_fails_without_an_answer_closes_the_connection) {
     World world;
     world.serve();
-    Texts answers;
+    Texts responses;
     world.use([&](sim::Fiber& fiber, Client& client) {
-        answers.push_back(asked(fiber, client, "close"));
-        answers.push_back(asked(fiber, client, "two"));
+        responses.push_back(asked(fiber, client, "close"));
+        responses.push_back(asked(fiber, client, "two"));
     });
     world.sim.run_for(1_s);
-    EXPECT_EQ(answers, (Texts{"<disconnected>", "two"}));
-    EXPECT_EQ(world.facts.count("request_refused"), 1u);
+    EXPECT_EQ(responses, (Texts{"<disconnected>", "two"}));
+    EXPECT_EQ(world.events.count("request_refused"), 1u);
 }
 
 TEST(Server, a_connection_that_is_idle_for_too_long_is_closed) {
@@ -141,27 +141,27 @@ TEST(Server, a_connection_that_is_idle_for_too_long_is_closed) {
         fiber.sleep_until(sim::MonotonicInstant::never());
     });
     world.sim.run_for(599_s);
-    EXPECT_EQ(world.facts.count("connection_closed"), 0u);
+    EXPECT_EQ(world.events.count("connection_closed"), 0u);
     world.sim.run_for(3_s);
-    EXPECT_EQ(world.facts.count("connection_closed"), 1u);
+    EXPECT_EQ(world.events.count("connection_closed"), 1u);
 }
 
 TEST(Server, a_server_ends_with_its_process_in_any_state) {
     World world;
     sim::Process& server = world.serve();
-    Texts answers;
+    Texts responses;
     world.use([&](sim::Fiber& fiber, Client& client) {
         sim::TaskGroup tasks(fiber);
         for (const char* what : {"slow", "two", "silence"}) {
             tasks.spawn(
-                [&, what](sim::Fiber& task) { answers.push_back(asked(task, client, what)); });
+                [&, what](sim::Fiber& task) { responses.push_back(asked(task, client, what)); });
         }
         tasks.wait(fiber);
     });
     world.sim.run_for(500_ms);
     server.crash();
     world.sim.run_for(1_s);
-    EXPECT_EQ(answers, (Texts{"<disconnected>", "<disconnected>", "<disconnected>"}));
+    EXPECT_EQ(responses, (Texts{"<disconnected>", "<disconnected>", "<disconnected>"}));
 }
 
 }  // namespace

@@ -20,7 +20,7 @@ struct TlsWorld : World {
     std::string server_saw;
     sim::Duration took = 0_s;
 
-    static std::string told(const TlsFailure& failure) {
+    static std::string reported(const TlsFailure& failure) {
         return (failure.by_peer ? "alert " : "") + std::string(to_string(failure.error));
     }
     void accept_one() {
@@ -28,7 +28,7 @@ struct TlsWorld : World {
             auto listener = sim.network().listen(fiber, kBrokerPort);
             auto connection = listener->accept(fiber);
             const auto done = tls_accept(fiber, *connection, server_options, fiber.after(1_s));
-            server_saw = done ? done->text() : told(done.error());
+            server_saw = done ? done->text() : reported(done.error());
         });
     }
     void connect(std::function<void(sim::Fiber&, sim::Connection&)> body) {
@@ -44,7 +44,7 @@ struct TlsWorld : World {
             const auto began = fiber.now();
             const auto done = tls_connect(fiber, connection, client_options, fiber.after(1_s));
             took = fiber.now() - began;
-            client_saw = done ? "ok" : told(done.error());
+            client_saw = done ? "ok" : reported(done.error());
         });
     }
     /// Returns the results of the client and of the server.
@@ -167,7 +167,7 @@ TEST(Tls, a_plain_port_takes_a_handshake_for_a_frame_that_is_too_large) {
     world.serve(100u << 20);
     world.connect_by_tls();
     EXPECT_EQ(world.client_saw, "disconnected");
-    EXPECT_EQ(world.facts.count("request_refused"), 1u);
+    EXPECT_EQ(world.events.count("request_refused"), 1u);
 }
 
 TEST(Tls, half_a_record_times_out_and_a_damaged_one_is_refused) {

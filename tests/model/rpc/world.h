@@ -22,8 +22,8 @@ namespace assize::model::rpc {
 using namespace sim::literals;
 using Texts = std::vector<std::string>;
 
-/// The names of all facts, in order.
-class FactNames final : public sim::TraceSubscriber {
+/// The names of all events, in order.
+class EventNames final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override { names.emplace_back(event.kind.name); }
     std::size_t count(std::string_view name) const {
@@ -47,17 +47,17 @@ inline wire::MetadataRequest ask(std::string_view what) {
 /// response: "slow" is answered after a second, "silence" never, "close" closes the connection,
 /// "unknown" has an error, "throttled" a throttle time of 7 s, and all others are answered at once
 /// with that topic.
-inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context,
-                               wire::Reader& body) {
+inline HandlerResult response_to(sim::Fiber& fiber, const RequestContext& context,
+                                 wire::Reader& body) {
     const auto request = wire::decode<wire::MetadataRequest>(body, context.header.api_version);
     if (!request || !request->topics || request->topics->empty()) {
-        return HandlerResult::close(RefusalReason::kBadBody);
+        return HandlerResult::close(RejectionReason::kBadBody);
     }
     const std::string what = request->topics->front().name.value_or("");
     if (what == "slow") fiber.sleep(1_s);
     if (what == "silence") fiber.sleep_until(sim::MonotonicInstant::never());
     if (what == "none") return HandlerResult::none();
-    if (what == "close") return HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+    if (what == "close") return HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
     wire::MetadataResponse response;
     response.topics.emplace_back();
     response.topics.back().name = what;
@@ -70,7 +70,7 @@ inline HandlerResult answer_to(sim::Fiber& fiber, const RequestContext& context,
 
 /// A host with a client and one with a server, with a latency of a millisecond.
 struct World {
-    FactNames facts;  // Outlives the trace.
+    EventNames events;  // Outlives the trace.
     sim::Simulation sim{{.seed = 1,
                          .link = {.latency = sim::LatencyDistribution::fixed(1_ms),
                                   .bytes_per_second = 1'000'000'000'000}}};
@@ -78,7 +78,7 @@ struct World {
     sim::Host& b = sim.add_host({.name = "b"});
     sim::Address server{b.id(), kBrokerPort};
 
-    World() { sim.trace().subscribe(facts); }
+    World() { sim.trace().subscribe(events); }
 
     sim::Process& serve(std::size_t request_bytes_max = 1 << 20) {
         return b.start("server", [request_bytes_max](sim::Fiber& fiber) {
@@ -86,7 +86,7 @@ struct World {
                                  .apis = ApiVersionTable({{wire::ApiKey::kMetadata, 0, 12},
                                                           {wire::ApiKey::kApiVersions, 0, 3}}),
                                  .request_bytes_max = request_bytes_max},
-                   answer_to)
+                   response_to)
                 .serve(fiber);
         });
     }

@@ -35,9 +35,9 @@ protected:
                                            std::optional<PlantedBug> bug = std::nullopt) const {
         SaslServer sasl = server(bug);
         EXPECT_EQ(sasl.evaluate("n,," + first_), challenge_);
-        const auto answer = sasl.evaluate(last);
-        EXPECT_EQ(sasl.is_complete(), answer.has_value());
-        return answer ? std::nullopt : std::optional(answer.error());
+        const auto response = sasl.evaluate(last);
+        EXPECT_EQ(sasl.is_complete(), response.has_value());
+        return response ? std::nullopt : std::optional(response.error());
     }
 };
 

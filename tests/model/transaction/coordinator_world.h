@@ -35,20 +35,20 @@ public:
 
     /// Called with the response when the client gets it, or with an error.
     template <class Response>
-    using Told = std::function<void(const Response&, wire::ErrorCode)>;
+    using Reported = std::function<void(const Response&, wire::ErrorCode)>;
 
     /// Writes the records of an operation.
     template <class Response>
-    void apply(coordinator::Outcome<Response> outcome, Told<Response> tell = nullptr) {
-        const auto answer = [response = std::move(outcome.response),
-                             tell = std::move(tell)](wire::ErrorCode error) {
+    void apply(coordinator::Outcome<Response> outcome, Reported<Response> tell = nullptr) {
+        const auto respond = [response = std::move(outcome.response),
+                              tell = std::move(tell)](wire::ErrorCode error) {
             if (tell) tell(response, error);
         };
-        if (outcome.records.empty()) return answer(wire::ErrorCode::kNone);
+        if (outcome.records.empty()) return respond(wire::ErrorCode::kNone);
         const Offset first(static_cast<std::int64_t>(log_.size()));
         log_.insert(log_.end(), outcome.records.begin(), outcome.records.end());
         if (outcome.on_appended) outcome.on_appended(outcome.records, first, now());
-        waiting_.push_back({log_.size(), std::move(outcome.then), answer});
+        waiting_.push_back({log_.size(), std::move(outcome.then), respond});
         if (!holds) committed();
     }
 
@@ -78,21 +78,21 @@ public:
     void move_coordinator(std::size_t more) {
         transactions_->on_unloaded();
         std::deque<Waiting> lost = std::exchange(waiting_, {});
-        for (const Waiting& each : lost) each.answer(wire::ErrorCode::kNotCoordinator);
+        for (const Waiting& each : lost) each.respond(wire::ErrorCode::kNotCoordinator);
         log_.resize(std::min(log_.size(), committed_ + more));
         committed_ = log_.size();
         load();
     }
     std::size_t uncommitted() const { return log_.size() - committed_; }
 
-    const std::vector<coordinator::Record>& log() const { return log_; }
+    const std::vector<coordinator::CoordinatorRecord>& log() const { return log_; }
     std::size_t committed_end() const { return committed_; }
 
 private:
     struct Waiting {
         std::size_t end;  // Of the log with its records.
         std::function<coordinator::Outcome<>(coordinator::WriteResult, coordinator::Now)> then;
-        std::function<void(wire::ErrorCode)> answer;
+        std::function<void(wire::ErrorCode)> respond;
     };
 
     void finish(wire::ErrorCode error) {
@@ -100,7 +100,7 @@ private:
         waiting_.pop_front();
         if (error == wire::ErrorCode::kNone) committed_ = std::max(committed_, first.end);
         if (first.then) apply(first.then({error, true}, now()));
-        first.answer(error);
+        first.respond(error);
     }
 
     void load() {
@@ -113,7 +113,7 @@ private:
             },
             .send_markers = [this](TransactionMarkers wanted) { markers.push_back(wanted); }});
         Offset at(0);
-        for (const coordinator::Record& record : log_) {
+        for (const coordinator::CoordinatorRecord& record : log_) {
             transactions_->replay(record, at, at);
             at = model::next(at);
         }
@@ -121,7 +121,7 @@ private:
     }
 
     const config::BrokerConfig config_;
-    std::vector<coordinator::Record> log_;
+    std::vector<coordinator::CoordinatorRecord> log_;
     std::size_t committed_ = 0;
     std::deque<Waiting> waiting_;
     sim::Duration time_ = 0_s;

@@ -96,7 +96,7 @@ private:
     }
 
     void know(const Producer& producer, bool is_start) {
-        const bool is_new = told_.insert(producer.identity).second;
+        const bool is_new = reported_.insert(producer.identity).second;
         RC_ASSERT(is_new || !is_start);  // The epoch is unique.
         producers_.push_back(producer);
         newest_.insert_or_assign(producer.id, producer.identity);
@@ -105,11 +105,11 @@ private:
     void start() {
         const std::string id = any_below(2) == 0 ? "a" : "b";
         const auto client = any_below(3) == 0 ? TransactionVersion::k0 : TransactionVersion::k2;
-        world_.apply<TransactionShard::ProducerAnswer>(
+        world_.apply<TransactionShard::ProducerResponse>(
             world_.transactions().init_producer_id({id, 15'000}, world_.now()),
-            [=, this](const auto& answer, ErrorCode error) {
-                if (error != ErrorCode::kNone || !answer.producer) return;
-                know({id, *answer.producer, client}, true);
+            [=, this](const auto& response, ErrorCode error) {
+                if (error != ErrorCode::kNone || !response.producer) return;
+                know({id, *response.producer, client}, true);
             });
     }
 
@@ -122,8 +122,8 @@ private:
         world_.apply<ErrorCode>(
             world_.transactions().add_partitions({producer->id, producer->identity}, partitions,
                                                  producer->client, world_.now()),
-            [=, this, by = *producer](ErrorCode answer, ErrorCode error) {
-                if (error != ErrorCode::kNone || answer != ErrorCode::kNone) return;
+            [=, this, by = *producer](ErrorCode response, ErrorCode error) {
+                if (error != ErrorCode::kNone || response != ErrorCode::kNone) return;
                 RC_ASSERT(is_current);  // Else it is fenced.
                 if (by.client == TransactionVersion::k0) return;
                 transactions_[by.identity].added.insert(partitions.begin(), partitions.end());
@@ -134,15 +134,15 @@ private:
         const Producer* producer = any_producer();
         if (!producer) return;
         const bool commit = any_below(2) == 0;
-        world_.apply<TransactionShard::ProducerAnswer>(
+        world_.apply<TransactionShard::ProducerResponse>(
             world_.transactions().end({producer->id, producer->identity}, commit, producer->client,
                                       world_.now()),
-            [=, this, by = *producer](const auto& answer, ErrorCode error) {
-                if (error != ErrorCode::kNone || answer.error != ErrorCode::kNone) return;
+            [=, this, by = *producer](const auto& response, ErrorCode error) {
+                if (error != ErrorCode::kNone || response.error != ErrorCode::kNone) return;
                 if (by.client == TransactionVersion::k0) return;
                 transactions_[by.identity].promised.insert(commit);
                 if (newest_.at(by.id) != by.identity) return;  // An answer that is repeated.
-                know({by.id, *answer.producer, by.client}, false);
+                know({by.id, *response.producer, by.client}, false);
             });
     }
 
@@ -198,7 +198,7 @@ private:
     CoordinatorWorld world_;
     std::vector<Producer> producers_;
     std::map<std::string, ProducerIdentity> newest_;  // By transactional id.
-    std::set<ProducerIdentity> told_;
+    std::set<ProducerIdentity> reported_;
     std::map<ProducerIdentity, Transaction> transactions_;
     std::vector<TransactionMarkers> unwritten_;
 };

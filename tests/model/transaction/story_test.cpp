@@ -50,7 +50,7 @@ class CoordinatorStory {
 public:
     std::string operator()(const Words& words) {
         const std::string& verb = words.at(0);
-        told_.clear();
+        reported_.clear();
         if (verb == "init") init(words);
         if (verb == "wear") wear(words.at(1));
         if (verb == "add") add(words);
@@ -75,17 +75,17 @@ public:
         if (verb == "state") describe(words.at(1));
         world_.pass(0_s);
         tell_markers();
-        return told_;
+        return reported_;
     }
 
 private:
-    void tell(const std::string& line) { told_ += line + '\n'; }
+    void tell(const std::string& line) { reported_ += line + '\n'; }
 
-    auto answer(const std::string& id) {
-        return [this, id](const TransactionShard::ProducerAnswer& answer, ErrorCode error) {
-            if (error == ErrorCode::kNone) error = answer.error;
+    auto respond(const std::string& id) {
+        return [this, id](const TransactionShard::ProducerResponse& respond, ErrorCode error) {
+            if (error == ErrorCode::kNone) error = respond.error;
             tell(id + ": " +
-                 (error == ErrorCode::kNone ? text_of(answer.producer)
+                 (error == ErrorCode::kNone ? text_of(respond.producer)
                                             : std::string(to_string(error))));
         };
     }
@@ -97,10 +97,10 @@ private:
             if (words[i].starts_with("timeout=")) timeout_ms = std::stoi(words[i].substr(8));
             if (words[i] == "as") expected = producer_of(words.at(i + 1));
         }
-        world_.apply<TransactionShard::ProducerAnswer>(
+        world_.apply<TransactionShard::ProducerResponse>(
             world_.transactions().init_producer_id({words.at(1), timeout_ms, expected},
                                                    world_.now()),
-            answer(words[1]));
+            respond(words[1]));
     }
     void wear(const std::string& id) {
         while (world_.transactions().describe(id).producer_epoch < kLastEpoch.value()) {
@@ -115,8 +115,9 @@ private:
             world_.transactions().add_partitions({id, producer_of(words.at(2))}, partitions,
                                                  TransactionVersion::k2, world_.now()),
             [this, id](ErrorCode response, ErrorCode error) {
-                const ErrorCode told = error == ErrorCode::kNone ? response : error;
-                tell(id + ": " + (told == ErrorCode::kNone ? "ok" : std::string(to_string(told))));
+                const ErrorCode reported = error == ErrorCode::kNone ? response : error;
+                tell(id + ": " +
+                     (reported == ErrorCode::kNone ? "ok" : std::string(to_string(reported))));
             });
     }
     void verify(const Words& words) {
@@ -125,11 +126,11 @@ private:
     }
     void end(const Words& words) {
         const bool is_old = words.back() == "old";
-        world_.apply<TransactionShard::ProducerAnswer>(
+        world_.apply<TransactionShard::ProducerResponse>(
             world_.transactions().end({words.at(1), producer_of(words.at(2))}, words[0] == "commit",
                                       is_old ? TransactionVersion::k0 : TransactionVersion::k2,
                                       world_.now()),
-            answer(words[1]));
+            respond(words[1]));
     }
     void written(const Words& words) {
         std::set<TopicPartition> partitions;
@@ -160,7 +161,7 @@ private:
     }
 
     CoordinatorWorld world_;
-    std::string told_;
+    std::string reported_;
 };
 
 class CoordinatorTranscript : public testing::TestWithParam<const char*> {};

@@ -90,18 +90,18 @@ TEST(ControlBatch, reads_what_the_quorum_says) {
 }
 
 TEST(ControlBatch, refuses_a_message_that_cannot_be_read) {
-    const auto refuses = [](ControlType type, std::string_view hex) {
+    const auto rejects = [](ControlType type, std::string_view hex) {
         const auto value = from_hex(hex);
         return control_message({.type = type, .value = value}) ==
                tl::unexpected(BatchError::kBadControl);
     };
-    EXPECT_FALSE(refuses(ControlType::kSnapshotFooter, "0000 00"));
-    EXPECT_TRUE(refuses(ControlType::kSnapshotFooter, ""));
-    EXPECT_TRUE(refuses(ControlType::kSnapshotFooter, "0000"));
-    EXPECT_TRUE(refuses(ControlType::kSnapshotFooter, "0000 00 00"));
-    EXPECT_TRUE(refuses(ControlType::kSnapshotFooter, "0001 00"));
-    EXPECT_TRUE(refuses(ControlType::kSnapshotFooter, "ffff 00"));
-    EXPECT_TRUE(refuses(ControlType::kCommit, "0000 00000000"));
+    EXPECT_FALSE(rejects(ControlType::kSnapshotFooter, "0000 00"));
+    EXPECT_TRUE(rejects(ControlType::kSnapshotFooter, ""));
+    EXPECT_TRUE(rejects(ControlType::kSnapshotFooter, "0000"));
+    EXPECT_TRUE(rejects(ControlType::kSnapshotFooter, "0000 00 00"));
+    EXPECT_TRUE(rejects(ControlType::kSnapshotFooter, "0001 00"));
+    EXPECT_TRUE(rejects(ControlType::kSnapshotFooter, "ffff 00"));
+    EXPECT_TRUE(rejects(ControlType::kCommit, "0000 00000000"));
 }
 
 TEST(ControlBatch, refuses_what_is_no_control_record) {
@@ -115,17 +115,17 @@ TEST(ControlBatch, refuses_what_is_no_control_record) {
         {"a short key", true, "000000"},        {"an unknown type", true, "00000007"},
         {"a negative type", true, "0000ffff"},  {"a negative version", true, "ffff0000"},
     };
-    for (const Case& refused : kCases) {
-        RecordBatchBuilder builder({.control = refused.control});
-        const auto key = from_hex(refused.key_hex.value_or(""));
-        builder.append(0, refused.key_hex ? RecordBatchBuilder::OptionalBytes(key) : std::nullopt,
+    for (const Case& rejected : kCases) {
+        RecordBatchBuilder builder({.control = rejected.control});
+        const auto key = from_hex(rejected.key_hex.value_or(""));
+        builder.append(0, rejected.key_hex ? RecordBatchBuilder::OptionalBytes(key) : std::nullopt,
                        bytes_of("value"));
         const auto bytes = builder.build();
         const auto batch = first_batch(bytes);
-        EXPECT_EQ(control_type(*batch), std::nullopt) << refused.what;
+        EXPECT_EQ(control_type(*batch), std::nullopt) << rejected.what;
         const auto records = control_records(*batch);
-        ASSERT_FALSE(records) << refused.what;
-        EXPECT_EQ(records.error(), BatchError::kBadControl) << refused.what;
+        ASSERT_FALSE(records) << rejected.what;
+        EXPECT_EQ(records.error(), BatchError::kBadControl) << rejected.what;
     }
 }
 

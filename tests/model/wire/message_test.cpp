@@ -208,7 +208,7 @@ RC_GTEST_PROP(Message, what_is_encoded_is_decoded_again_and_as_long_as_promised,
     RC_ASSERT(recoded.decoded_size == recoded.bytes.size());
 }
 
-RC_GTEST_PROP(Message, is_refused_wherever_it_is_cut_off, ()) {
+RC_GTEST_PROP(Message, is_rejected_wherever_it_is_cut_off, ()) {
     const auto [message, version] = choose();
     Filler filler(choices());
     const Bytes whole(message.arbitrary(filler, version).bytes);
@@ -230,14 +230,14 @@ void decode_anything(const Chosen& chosen, std::vector<std::byte> bytes) {
     RC_ASSERT(recoded->promised_size == recoded->bytes.size());
 }
 
-RC_GTEST_PROP(Message, arbitrary_bytes_are_decoded_or_refused, ()) {
+RC_GTEST_PROP(Message, arbitrary_bytes_are_decoded_or_rejected, ()) {
     const Chosen chosen = choose();
     const std::vector<std::uint8_t> bytes = choices();
     const auto all = std::as_bytes(std::span(bytes));
     decode_anything(chosen, {all.begin(), all.end()});
 }
 
-RC_GTEST_PROP(Message, damaged_messages_are_decoded_or_refused, ()) {
+RC_GTEST_PROP(Message, damaged_messages_are_decoded_or_rejected, ()) {
     const Chosen chosen = choose();
     Filler filler(choices());
     std::vector<std::byte> bytes = chosen.message.arbitrary(filler, chosen.version).bytes;

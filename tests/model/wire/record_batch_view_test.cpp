@@ -126,11 +126,11 @@ TEST(RecordBatchView, refuses_a_header_that_cannot_be) {
         {layout::kRecordCount, "ffffffff", BatchError::kBadCount},
         {layout::kRecordCount, "00000003", BatchError::kBadCount},
     };
-    for (const Case& refused : kRefused) {
+    for (const Case& rejected : kRefused) {
         auto bytes = from_hex(kGolden);
-        std::ranges::copy(from_hex(refused.bytes),
-                          bytes.begin() + static_cast<std::ptrdiff_t>(refused.at));
-        EXPECT_EQ(error_of_view(bytes), refused.error) << refused.at << ' ' << refused.bytes;
+        std::ranges::copy(from_hex(rejected.bytes),
+                          bytes.begin() + static_cast<std::ptrdiff_t>(rejected.at));
+        EXPECT_EQ(error_of_view(bytes), rejected.error) << rejected.at << ' ' << rejected.bytes;
     }
 }
 
@@ -143,7 +143,7 @@ TEST(RecordBatchView, survives_offsets_at_the_end_of_all_numbers) {
     EXPECT_TRUE(batch->records());
 }
 
-RC_GTEST_PROP(RecordBatchView, is_refused_or_equal_when_a_bit_flips, ()) {
+RC_GTEST_PROP(RecordBatchView, is_rejected_or_equal_when_a_bit_flips, ()) {
     const auto draft = drawn_batch();
     const auto bytes = built(draft);
     auto damaged = bytes;

@@ -60,8 +60,8 @@ TEST(RecordReader, refuses_records_that_cannot_be) {
         {"bytes behind the last record", "0c 00 00 00 01 01 00 00", BatchError::kBadCount},
         {"a second record", "0c 00 00 00 01 01 00 0c 00 00 02 01 01 00", BatchError::kBadCount},
     };
-    for (const Case& refused : kCases) {
-        EXPECT_EQ(error_of(batch_of(refused.records, 1, 0)), refused.error) << refused.what;
+    for (const Case& rejected : kCases) {
+        EXPECT_EQ(error_of(batch_of(rejected.records, 1, 0)), rejected.error) << rejected.what;
     }
 }
 

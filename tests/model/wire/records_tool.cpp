@@ -64,13 +64,13 @@ json decoded(std::string_view hex) {
     if (!check_crc(*batch)) return {{"error", to_string(wire::BatchError::kBadCrc)}};
     const auto records = batch->records();
     if (!records) return {{"error", to_string(records.error())}};
-    json answer = {{"compression", to_string(batch->compression())},
-                   {"transactional", batch->is_transactional()},
-                   {"producer", to_json(batch->producer())},
-                   {"max_timestamp", batch->max_timestamp_ms()},
-                   {"records", json::array()}};
-    for (const auto& record : *records) answer["records"].push_back(to_json(record));
-    return answer;
+    json response = {{"compression", to_string(batch->compression())},
+                     {"transactional", batch->is_transactional()},
+                     {"producer", to_json(batch->producer())},
+                     {"max_timestamp", batch->max_timestamp_ms()},
+                     {"records", json::array()}};
+    for (const auto& record : *records) response["records"].push_back(to_json(record));
+    return response;
 }
 
 wire::BatchOptions options_of(const json& batch) {

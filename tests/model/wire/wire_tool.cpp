@@ -27,7 +27,7 @@ std::vector<std::uint8_t> choices_from(std::uint64_t seed) {
     return choices;
 }
 
-std::string answer(const std::string& line) {
+std::string respond(const std::string& line) {
     std::istringstream words(line);
     std::string command, kind;
     std::int16_t key = -1;
@@ -58,5 +58,5 @@ std::string answer(const std::string& line) {
 
 int main() {
     std::string line;
-    while (std::getline(std::cin, line)) std::puts(assize::model::wire::answer(line).c_str());
+    while (std::getline(std::cin, line)) std::puts(assize::model::wire::respond(line).c_str());
 }

@@ -8,21 +8,21 @@ class ZooKeeperClientTest : public ServedEnsemble {};
 
 TEST_F(ZooKeeperClientTest, pings_keep_an_idle_session_at_a_follower_with_one_fact_each) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, at(follower()), recording());
+        ZooKeeperClient client(fiber, at(follower()), recording());
         EXPECT_TRUE(client.wait_until_connected(fiber));
         fiber.sleep(1_s);
-        facts.counts.clear();
+        emitted.counts.clear();
         fiber.sleep(120_s);
-        EXPECT_EQ(facts.counts, (std::map<std::string_view, int>{{"zk_session_touched", 20}}));
+        EXPECT_EQ(emitted.counts, (std::map<std::string_view, int>{{"zk_session_touched", 20}}));
     });
     EXPECT_EQ(states, Texts{"connected"});
 }
 
 TEST_F(ZooKeeperClientTest, a_session_and_its_watches_move_away_from_a_silent_server) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, {.servers = {address(follower(1)), address(follower(2))}},
-                      recording());
-        Client writer(fiber, at(leader()));
+        ZooKeeperClient client(fiber, {.servers = {address(follower(1)), address(follower(2))}},
+                               recording());
+        ZooKeeperClient writer(fiber, at(leader()));
         for (const char* path : {"/changed", "/deleted", "/later", "/parent"}) {
             client.call(fiber, {Request::create(path, ""), Request::get_data(path, Watch::kYes)});
         }
@@ -47,7 +47,7 @@ TEST_F(ZooKeeperClientTest, a_session_and_its_watches_move_away_from_a_silent_se
 
 TEST_F(ZooKeeperClientTest, watches_beyond_the_size_of_one_frame_are_all_set_again) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, anywhere(), recording());
+        ZooKeeperClient client(fiber, anywhere(), recording());
         const std::string prefix = "/" + std::string(50'000, 'x');
         for (char last = 'a'; last <= 'z'; ++last) {
             client.call(fiber, Request::exists(prefix + last, Watch::kYes));
@@ -61,7 +61,7 @@ TEST_F(ZooKeeperClientTest, watches_beyond_the_size_of_one_frame_are_all_set_aga
 
 TEST_F(ZooKeeperClientTest, a_client_learns_of_an_expiry_from_a_server_and_starts_without_watches) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, anywhere(), recording());
+        ZooKeeperClient client(fiber, anywhere(), recording());
         client.call(fiber, {Request::create("/e", "", CreateMode::kEphemeral),
                             Request::exists("/a", Watch::kYes)});
         const std::int64_t first = client.session_id();
@@ -83,7 +83,7 @@ TEST_F(ZooKeeperClientTest, a_client_learns_of_an_expiry_from_a_server_and_start
 
 TEST_F(ZooKeeperClientTest, only_the_leader_expires_a_session_on_purpose) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, at(follower()));
+        ZooKeeperClient client(fiber, at(follower()));
         client.call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
         EXPECT_FALSE(views[follower()]->expire_session(client.session_id()));
         EXPECT_TRUE(views[leader()]->expire_session(client.session_id()));
@@ -97,7 +97,7 @@ TEST_F(ZooKeeperClientTest, only_the_leader_expires_a_session_on_purpose) {
 
 TEST_F(ZooKeeperClientTest, a_session_outlives_a_long_time_in_which_all_servers_are_down) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, anywhere());
+        ZooKeeperClient client(fiber, anywhere());
         client.call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
         for (sim::Process* server : servers) server->crash();
         fiber.sleep(40_s);
@@ -111,8 +111,8 @@ TEST_F(ZooKeeperClientTest, a_session_outlives_a_long_time_in_which_all_servers_
 
 TEST_F(ZooKeeperClientTest, closing_deletes_the_ephemerals_at_once_and_ends_without_a_server_too) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, anywhere(), recording());
-        Client stranded(fiber, anywhere());
+        ZooKeeperClient client(fiber, anywhere(), recording());
+        ZooKeeperClient stranded(fiber, anywhere());
         client.call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
         client.close(fiber);
         EXPECT_FALSE(exists("/e"));
@@ -140,13 +140,13 @@ TEST_F(ZooKeeperClientTest, a_damaged_or_unexpected_reply_ends_the_connection) {
         }
     });
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, {.servers = {{outside.id(), kClientPort}}});
+        ZooKeeperClient client(fiber, {.servers = {{outside.id(), kClientPort}}});
         for (const Frame& reply : replies) {
             EXPECT_EQ(client.call(fiber, Request::exists("/")).error,
                       &reply == &replies.back() ? Error::kOk : Error::kConnectionLoss);
         }
     });
-    EXPECT_EQ(facts.refusals, Texts(4, "bad_frame"));
+    EXPECT_EQ(emitted.rejections, Texts(4, "bad_frame"));
 }
 
 TEST_F(ZooKeeperClientTest, requests_with_flipped_bits_leave_all_servers_running_and_equal) {
@@ -155,7 +155,7 @@ TEST_F(ZooKeeperClientTest, requests_with_flipped_bits_leave_all_servers_running
             const sim::RuleGuard guard = sim.network().install(std::make_unique<sim::Corruption>(
                 sim::HostSet{outside.id()}, sim::HostSet(hosts), sim::Chance::percent(20)));
             for (int i = 0; i < 40; ++i) {
-                Client(fiber, anywhere())
+                ZooKeeperClient(fiber, anywhere())
                     .call(fiber, {Request::create("/", "", CreateMode::kPersistentSequential),
                                   Request::multi({Request::set_data("/", "x")}),
                                   Request::get_children("/", Watch::kYes), Request::sync("/")});
@@ -167,7 +167,7 @@ TEST_F(ZooKeeperClientTest, requests_with_flipped_bits_leave_all_servers_running
         for (const ServerView* view : views)
             EXPECT_EQ(view->read(Request::get_children("/")), root);
     });
-    EXPECT_GT(facts.refusals.size(), 5u);
+    EXPECT_GT(emitted.rejections.size(), 5u);
 }
 
 }  // namespace

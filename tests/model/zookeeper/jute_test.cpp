@@ -100,7 +100,7 @@ RC_GTEST_PROP(JuteTest, handshakes_and_events_decode_to_what_was_encoded,
     RC_ASSERT(decode_event(body_of(encode(event))) == event);
 }
 
-RC_GTEST_PROP(JuteTest, a_frame_that_is_cut_or_too_long_is_refused, ()) {
+RC_GTEST_PROP(JuteTest, a_frame_that_is_cut_or_too_long_is_rejected, ()) {
     const auto resized = [](Frame frame) {
         const auto size = *rc::gen::inRange<std::size_t>(4, frame.size() + 3);
         frame.resize(size == frame.size() ? size + 1 : size);

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "model/facts/zookeeper.h"
+#include "model/events/zookeeper.h"
 #include "model/zookeeper/channel.h"
 #include "model/zookeeper/client.h"
 #include "model/zookeeper/server.h"
@@ -21,29 +21,29 @@ namespace assize::model::zookeeper {
 using namespace sim::literals;
 using Texts = std::vector<std::string>;
 
-/// Counts facts by name, and keeps the reasons for refused connections.
-struct FactCounts final : sim::TraceSubscriber {
+/// Counts events by name, and keeps the reasons for refused connections.
+struct EventCounts final : sim::TraceSubscriber {
     void on_event(const sim::Event& event) override {
         counts[event.kind.name] += 1;
-        if (const auto* refused = event.as<ZkConnectionRefused>()) {
-            refusals.emplace_back(refused->reason);
+        if (const auto* rejected = event.as<ZkConnectionRefused>()) {
+            rejections.emplace_back(rejected->reason);
         }
     }
 
     std::map<std::string_view, int> counts;
-    Texts refusals;
+    Texts rejections;
 };
 
 /// Three servers that have elected a leader, and a host for clients. Servers are counted from 0.
 class ServedEnsemble : public testing::Test {
 protected:
     ServedEnsemble() {
-        sim.trace().subscribe(facts);
+        sim.trace().subscribe(emitted);
         for (const char* name : {"z1", "z2", "z3"})
             hosts.push_back(sim.add_host({.name = name}).id());
         for (std::size_t i = 0; i < views.size(); ++i) {
-            const zab::Options options{.id = ServerId(static_cast<std::int32_t>(i + 1)),
-                                       .servers = hosts};
+            const zab::PeerOptions options{.id = ServerId(static_cast<std::int32_t>(i + 1)),
+                                           .servers = hosts};
             sim::Host& host = sim.host(hosts[i]);
             servers.push_back(&host.start(host.name(), [=, this](sim::Fiber& fiber) {
                 run_server(fiber, options, views[i]);
@@ -90,7 +90,7 @@ protected:
                 .on_state = [this](SessionState state) { states.emplace_back(to_string(state)); }};
     }
 
-    FactCounts facts;
+    EventCounts emitted;
     Texts events;
     Texts states;
     std::array<ServerView*, 3> views{};

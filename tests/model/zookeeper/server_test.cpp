@@ -49,7 +49,7 @@ TEST_F(ZooKeeperServerTest, a_pipelined_read_sees_the_writes_before_it_and_none_
             }
             std::int32_t version = 0;
             std::int64_t zxid = 0;
-            for (const Reply& reply : Client(fiber, at(server)).call(fiber, requests)) {
+            for (const Reply& reply : ZooKeeperClient(fiber, at(server)).call(fiber, requests)) {
                 EXPECT_TRUE(reply.ok());
                 EXPECT_GE(reply.zxid, zxid);
                 zxid = reply.zxid;
@@ -66,7 +66,7 @@ TEST_F(ZooKeeperServerTest, a_pipelined_read_sees_the_writes_before_it_and_none_
 
 TEST_F(ZooKeeperServerTest, a_failed_multi_uses_a_zxid_and_names_the_failed_operation) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, at(follower()));
+        ZooKeeperClient client(fiber, at(follower()));
         const Reply created = client.call(
             fiber, Request::multi({Request::create("/a", ""), Request::set_data("/a", "x", 0)}));
         EXPECT_EQ(created.results.at(1).stat.version, 1);
@@ -81,8 +81,8 @@ TEST_F(ZooKeeperServerTest, a_failed_multi_uses_a_zxid_and_names_the_failed_oper
 
 TEST_F(ZooKeeperServerTest, a_follower_that_is_cut_off_answers_stale_reads_until_a_sync) {
     run([&](sim::Fiber& fiber) {
-        Client reader(fiber, at(follower()));
-        Client writer(fiber, at(leader()));
+        ZooKeeperClient reader(fiber, at(follower()));
+        ZooKeeperClient writer(fiber, at(leader()));
         reader.call(fiber, Request::create("/a", "old"));
         {
             const auto guard = cut(hosts[follower()], {hosts[leader()]});
@@ -107,7 +107,7 @@ TEST_F(ZooKeeperServerTest, a_watch_fires_once_and_before_the_reply_to_the_write
 
 TEST_F(ZooKeeperServerTest, each_kind_of_watch_gets_its_own_events) {
     run([&](sim::Fiber& fiber) {
-        Client client(fiber, at(follower()), recording());
+        ZooKeeperClient client(fiber, at(follower()), recording());
         client.call(fiber, {Request::get_data("/a", Watch::kYes),  // Missing: no watch.
                             Request::create("/a", ""), Request::get_children("/a", Watch::kYes),
                             Request::set_data("/a", "x"), Request::get_data("/a", Watch::kYes),
@@ -116,12 +116,13 @@ TEST_F(ZooKeeperServerTest, each_kind_of_watch_gets_its_own_events) {
                             Request::get_children("/a/b", Watch::kYes), Request::remove("/a/b")});
     });
     EXPECT_EQ(events, (Texts{"NodeChildrenChanged /a", "NodeDataChanged /a", "NodeDeleted /a/b"}));
-    EXPECT_EQ(facts.counts["watch_fired"], 3);
+    EXPECT_EQ(emitted.counts["watch_fired"], 3);
 }
 
 TEST_F(ZooKeeperServerTest, a_session_outlives_its_connection_until_the_tick_after_its_timeout) {
     run([&](sim::Fiber& fiber) {
-        Client(fiber, at(leader())).call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
+        ZooKeeperClient(fiber, at(leader()))
+            .call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
         fiber.sleep(17'900_ms);
         EXPECT_TRUE(exists("/e"));
         fiber.sleep(2'200_ms);
@@ -132,7 +133,8 @@ TEST_F(ZooKeeperServerTest, a_session_outlives_its_connection_until_the_tick_aft
 
 TEST_F(ZooKeeperServerTest, a_new_leader_gives_each_session_its_full_timeout_again) {
     run([&](sim::Fiber& fiber) {
-        Client(fiber, at(leader())).call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
+        ZooKeeperClient(fiber, at(leader()))
+            .call(fiber, Request::create("/e", "", CreateMode::kEphemeral));
         fiber.sleep(15_s);
         servers[leader()]->crash();
         fiber.sleep(18_s);
@@ -166,7 +168,7 @@ TEST_F(ZooKeeperServerTest, the_old_server_of_a_moved_session_closes_on_a_write)
         EXPECT_EQ(RawClient(fiber, address(follower(2))).resume(granted), granted);
         EXPECT_FALSE(second.next());
     });
-    EXPECT_EQ(facts.refusals, Texts{"session_moved"});
+    EXPECT_EQ(emitted.rejections, Texts{"session_moved"});
 }
 
 TEST_F(ZooKeeperServerTest, a_wrong_password_is_answered_like_an_expired_session) {
@@ -191,7 +193,7 @@ TEST_F(ZooKeeperServerTest, a_server_behind_the_client_or_without_a_quorum_close
         EXPECT_EQ(views[1], nullptr);
         EXPECT_FALSE(RawClient(fiber, address(0)).connect());
     });
-    EXPECT_EQ(facts.refusals, (Texts{"client_ahead", "no_quorum"}));
+    EXPECT_EQ(emitted.rejections, (Texts{"client_ahead", "no_quorum"}));
 }
 
 TEST_F(ZooKeeperServerTest, a_damaged_frame_or_unknown_operation_ends_only_its_connection) {
@@ -211,19 +213,19 @@ TEST_F(ZooKeeperServerTest, a_damaged_frame_or_unknown_operation_ends_only_its_c
         EXPECT_EQ(decode_reply(OpCode::kPing, reply.value())->error, Error::kUnimplemented);
         EXPECT_FALSE(raw.next());
     });
-    EXPECT_EQ(facts.refusals, (Texts{"bad_frame", "bad_frame", "bad_frame", "unknown_op"}));
+    EXPECT_EQ(emitted.rejections, (Texts{"bad_frame", "bad_frame", "bad_frame", "unknown_op"}));
 }
 
 TEST_F(ZooKeeperServerTest, the_words_ruok_and_srvr_are_answered_with_text) {
     run([&](sim::Fiber& fiber) {
-        const auto answer_to = [&](std::string_view word, std::size_t server) {
+        const auto response_to = [&](std::string_view word, std::size_t server) {
             auto connection = sim.network().connect(fiber, address(server)).value();
             EXPECT_TRUE(connection.send(fiber, frame_of_text(word)));
             return std::string(wire::Bytes(connection.receive(fiber, 1'000).value()).text());
         };
-        EXPECT_EQ(answer_to("ruok\n", 0), "imok");
-        EXPECT_NE(answer_to("srvr", leader()).find("Mode: leader\n"), std::string::npos);
-        EXPECT_NE(answer_to("srvr", follower()).find("Mode: follower\n"), std::string::npos);
+        EXPECT_EQ(response_to("ruok\n", 0), "imok");
+        EXPECT_NE(response_to("srvr", leader()).find("Mode: leader\n"), std::string::npos);
+        EXPECT_NE(response_to("srvr", follower()).find("Mode: follower\n"), std::string::npos);
     });
 }
 
@@ -231,7 +233,7 @@ TEST_F(ZooKeeperServerTest, a_server_that_missed_15000_znodes_gets_them_and_the_
     run([&](sim::Fiber& fiber) {
         const std::size_t late = follower(2);
         servers[late]->crash();
-        Client client(fiber, at(follower()));
+        ZooKeeperClient client(fiber, at(follower()));
         std::vector<Request> requests;
         for (int i = 0; i < 15'000; ++i)
             requests.push_back(Request::create("/" + std::to_string(i), ""));

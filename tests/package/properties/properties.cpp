@@ -11,7 +11,7 @@ RC_GTEST_PROP(Durability, acked_records_survive_with_acks_one, (assize::Plan pla
     ASSIZE_RC_ASSERT_HOLDS(plan, "durability.acked-survives");
 }
 
-RC_GTEST_PROP(Cluster, keeps_its_promises, (const assize::Plan& plan)) {
+RC_GTEST_PROP(Cluster, keeps_its_guarantees, (const assize::Plan& plan)) {
     ASSIZE_RC_ASSERT_HOLDS(plan);
 }
 

@@ -23,7 +23,7 @@ struct WitnessedLog {
     EventLog log;
     std::optional<std::vector<std::int64_t>> needed_faults;
     checkers::PropertyVerdict property{.name = "durability.acked-survives",
-                                       .promise = checkers::Promise::kPromised,
+                                       .guaranteed = checkers::Guaranteed::kYes,
                                        .reason = {},
                                        .status = checkers::Status::kViolated};
 

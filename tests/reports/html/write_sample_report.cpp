@@ -30,7 +30,7 @@ sim::Instant at_ms(std::int64_t milliseconds) {
 }
 
 // All that the account of a run can say.
-RunSummary harmed_run() {
+RunSummary affected_run() {
     using checkers::FaultPeriod;
     using sim::Duration;
     RunSummary run = losing_run();
@@ -79,7 +79,7 @@ bool write_report(const std::string& which, const std::filesystem::path& path, i
     if (which == "repeating") {
         return write(path, html_report(repeating_run(), repeating_events(), kPlan));
     }
-    if (which == "harmed") return write(path, html_report(harmed_run(), losing_events(), kPlan));
+    if (which == "harmed") return write(path, html_report(affected_run(), losing_events(), kPlan));
     if (which == "torn") return write(path, html_report(torn_run(), torn_events(), kPlan));
     RunSummary run = which == "quiet" ? quiet_run() : losing_run(sends);
     run.title = "A title with </script><script>document.title = 'broken'</script> in it";

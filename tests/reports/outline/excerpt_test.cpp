@@ -89,7 +89,7 @@ TEST_F(ALongRun, that_held_counts_all_sends_and_events_in_its_timeline) {
 TEST_F(ALongRun, is_searched_in_parts_that_leave_out_no_event) {
     record_loss();
     Interest interest{
-        .filter = EventFilter{.kinds = {"record_delivered"}}, .near = 0, .found_most = 1};
+        .filter = EventFilter{.kinds = {"record_delivered"}}, .near = 0, .max_found = 1};
     std::size_t found = 0;
     int parts = 1;
     for (;; ++parts) {
@@ -160,7 +160,7 @@ TEST_F(ALongRun, has_plots_with_every_send_and_with_its_one_slow_send) {
         }
     });
     const RunOutline::Line& acknowledged = line("sends", "acknowledged");
-    EXPECT_LE(acknowledged.size(), PlotLines::kStepsMost);
+    EXPECT_LE(acknowledged.size(), PlotLines::kMaxSteps);
     EXPECT_EQ(std::accumulate(acknowledged.begin(), acknowledged.end(), std::int64_t{0}), kSeconds);
     const RunOutline::Line& latency = line("latency", "acknowledged");
     EXPECT_EQ(latency.at(static_cast<std::size_t>(1'800'700'000'000 / outline_->step_ns)),
@@ -176,7 +176,7 @@ TEST_F(ALongRun, keeps_the_first_and_the_last_events_of_a_frequent_kind) {
         Teller story(trace, kThreeProcesses);
         for (int i = 0; i < 5000; ++i) story.tell(i, 0, sim::ProcessDied{sim::Death::kCrash});
     });
-    EXPECT_EQ(outline_->key_events.size(), 3 + OutlineRecorder::kNeededEventsMost);
+    EXPECT_EQ(outline_->key_events.size(), 3 + OutlineRecorder::kMaxNeededEvents);
     EXPECT_TRUE(outline_->key_events.contains(4) && outline_->key_events.contains(5003));
     EXPECT_TRUE(outline_->cut_kinds.contains("process_died"));
 }

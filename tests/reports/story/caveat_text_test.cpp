@@ -45,7 +45,7 @@ RunSummary caused_by(const CaveatInfo& caveat, CaveatChoice choice = CaveatChoic
         property.status = checkers::Status::kUndecided;
         run.verdict.result = checkers::Result::kUndecided;
     } else if (caveat.kind != CaveatKind::kKafkaBug) {
-        property.promise = checkers::Promise::kNone;
+        property.guaranteed = checkers::Guaranteed::kNo;
         run.verdict.result = checkers::Result::kHeld;
     }
     if (choice == CaveatChoice::kAllowed) run.verdict.result = checkers::Result::kHeld;

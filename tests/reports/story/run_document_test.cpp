@@ -29,7 +29,7 @@ std::string output_of(RunSummary run, const EventLog& log = losing_events(), Tex
 RunSummary allowed_loss() {
     RunSummary run = losing_run();
     run.verdict.result = Result::kHeld;
-    run.verdict.properties[1].promise = checkers::Promise::kNone;
+    run.verdict.properties[1].guaranteed = checkers::Guaranteed::kNo;
     run.verdict.properties[1].reason = "acks=1 does not wait for followers";
     return run;
 }

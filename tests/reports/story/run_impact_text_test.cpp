@@ -16,8 +16,8 @@ using checkers::RunImpact;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
-std::vector<std::string> seen(const RunImpact& run_impact, std::string_view told = "") {
-    return seen_by_clients({.properties = {}, .run_impact = run_impact}, told);
+std::vector<std::string> seen(const RunImpact& run_impact, std::string_view reported = "") {
+    return seen_by_clients({.properties = {}, .run_impact = run_impact}, reported);
 }
 
 checkers::TimeSpan from_to(sim::Duration from, sim::Duration to) {

@@ -77,9 +77,10 @@ TEST(Accounts, errors_are_told_where_a_failure_took_effect) {
         .errors = {{"commit_transaction", "PRODUCER_FENCED", "fail", 0, 4, 0},
                    {"send", "REQUEST_TIMED_OUT", "info", 2, 1, 0},
                    {"send", "NOT_ENOUGH_REPLICAS", "fail", 3, 13, 1}}};
-    const std::vector<SummaryText> told = summaries_of(verdict);
-    ASSERT_EQ(told.size(), 1u);
-    EXPECT_EQ(told.front().text, "3 of 17 sends that failed with NOT_ENOUGH_REPLICAS took effect");
+    const std::vector<SummaryText> reported = summaries_of(verdict);
+    ASSERT_EQ(reported.size(), 1u);
+    EXPECT_EQ(reported.front().text,
+              "3 of 17 sends that failed with NOT_ENOUGH_REPLICAS took effect");
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ constexpr RandomKind kKinds[] = {
     {"message_received", false, false},    {"something_unheard_of", false, false},
 };
 
-/// A log of facts that need not make sense together: whatever it holds, nothing may get lost.
+/// A log of events that need not make sense together: whatever it holds, nothing may get lost.
 class RandomLog {
 public:
     RandomLog() {
@@ -93,7 +93,7 @@ checkers::Verdict some_verdict(const EventLog& log) {
     checkers::Verdict verdict;
     if (log.empty() || !*rc::gen::arbitrary<bool>()) return verdict;
     checkers::PropertyVerdict property{.name = "durability.acked-survives",
-                                       .promise = checkers::Promise::kPromised,
+                                       .guaranteed = checkers::Guaranteed::kYes,
                                        .reason = "",
                                        .status = checkers::Status::kViolated,
                                        .subjects = {{"records", "orders-0", 1, 2}}};
@@ -111,8 +111,8 @@ checkers::Verdict some_verdict(const EventLog& log) {
 TimelineOptions some_options() {
     TimelineOptions options;
     options.all = *rc::gen::element(false, false, false, true);
-    options.rows_most = static_cast<std::size_t>(*rc::gen::inRange(2, 70));
-    options.lanes_most = static_cast<std::size_t>(*rc::gen::inRange(6, 13));
+    options.max_rows = static_cast<std::size_t>(*rc::gen::inRange(2, 70));
+    options.max_lanes = static_cast<std::size_t>(*rc::gen::inRange(6, 13));
     return options;
 }
 

@@ -58,7 +58,7 @@ TEST(GroupTimeline, consumers_show_the_partitions_that_they_have) {
 
 TEST(GroupTimeline, a_later_page_begins_with_the_periods_of_its_first_row) {
     const auto pages =
-        make_timelines(repeating_events(), repeating_run().verdict, {.all = true, .rows_most = 20});
+        make_timelines(repeating_events(), repeating_run().verdict, {.all = true, .max_rows = 20});
     ASSERT_GT(pages.size(), 2u);
     const Timeline& last = pages.back();
     EXPECT_EQ(last.lanes[lane_called(last, "group billing")].first, "generation 2");

@@ -100,10 +100,10 @@ TEST(MakeTimeline, producers_come_first_then_controllers_brokers_and_readers) {
 
 TEST(MakeTimeline, lanes_show_leaders_isr_members_and_stopped_nodes) {
     const Timeline timeline = losing_timeline();
-    const std::size_t promise = row_of(timeline, 2);
-    EXPECT_EQ(state_at(timeline, "broker-1", promise), State::kLeader);
-    EXPECT_EQ(state_at(timeline, "broker-2", promise), State::kOutOfSync);
-    EXPECT_EQ(state_at(timeline, "producer-1", promise), State::kUp);
+    const std::size_t guaranteed = row_of(timeline, 2);
+    EXPECT_EQ(state_at(timeline, "broker-1", guaranteed), State::kLeader);
+    EXPECT_EQ(state_at(timeline, "broker-2", guaranteed), State::kOutOfSync);
+    EXPECT_EQ(state_at(timeline, "producer-1", guaranteed), State::kUp);
     const std::size_t election = row_of(timeline, 3);
     EXPECT_EQ(state_at(timeline, "broker-1", election), State::kDown);
     EXPECT_EQ(state_at(timeline, "broker-2", election), State::kInSync);
@@ -196,7 +196,7 @@ TEST(MakeTimeline, all_shows_every_event_of_the_log) {
 
 TEST(MakeTimeline, what_has_no_room_on_one_page_goes_on_on_the_next) {
     const std::vector<Timeline> pages =
-        make_timelines(losing_events(), losing_run().verdict, {.all = true, .rows_most = 10});
+        make_timelines(losing_events(), losing_run().verdict, {.all = true, .max_rows = 10});
     ASSERT_GT(pages.size(), 3u);
     for (std::size_t i = 0; i < pages.size(); ++i) {
         EXPECT_LE(pages[i].rows.size(), 10u);
@@ -208,7 +208,7 @@ TEST(MakeTimeline, what_has_no_room_on_one_page_goes_on_on_the_next) {
 }
 
 TEST(MakeTimeline, what_gives_way_for_want_of_room_is_said) {
-    const Timeline timeline = losing_timeline({.rows_most = 12});
+    const Timeline timeline = losing_timeline({.max_rows = 12});
     EXPECT_LE(timeline.rows.size(), 12u);
     ASSERT_EQ(timeline.omitted.size(), 1u);
     EXPECT_TRUE(timeline.omitted.front().starts_with("for lack of space: "));
@@ -216,7 +216,7 @@ TEST(MakeTimeline, what_gives_way_for_want_of_room_is_said) {
 }
 
 TEST(MakeTimeline, lanes_that_do_least_give_way_and_are_named) {
-    const Timeline timeline = losing_timeline({.lanes_most = 5});
+    const Timeline timeline = losing_timeline({.max_lanes = 5});
     EXPECT_EQ(names(timeline), (std::vector<std::string>{"producer-1", "controller-101", "broker-1",
                                                          "broker-2", "reader-1"}));
     EXPECT_EQ(timeline.omitted, (std::vector<std::string>{"the lanes of broker-3"}));

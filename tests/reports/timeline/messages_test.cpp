@@ -7,10 +7,10 @@
 #include <optional>
 #include <string>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "reports/timeline/make_timeline.h"
-#include "sim/facts.h"
-#include "sim/network/facts.h"
+#include "sim/events.h"
+#include "sim/network/events.h"
 
 namespace assize::reports {
 
@@ -38,11 +38,12 @@ protected:
     }
 
     template <class F>
-    std::size_t tell(std::uint32_t who, const F& fact, std::optional<std::uint64_t> message = {}) {
+    std::size_t tell(std::uint32_t who, const F& payload,
+                     std::optional<std::uint64_t> message = {}) {
         std::optional<sim::MessageId> id;
         if (message) id = sim::MessageId(*message);
         const auto event = trace_.emit(
-            now_, sim::Emitter{sim::ProcessId(who), sim::IncarnationId(1)}, fact,
+            now_, sim::Emitter{sim::ProcessId(who), sim::IncarnationId(1)}, payload,
             {.changed = Changed::kYes, .subjects = {{"records", orders_, 7, 8}}, .message = id});
         return *log_.find(event);
     }
@@ -142,13 +143,13 @@ TEST_F(MessagesTest, a_batch_and_its_arrival_are_one_row_with_an_arrow) {
     send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     receive(kLeader, kProducerProcess, "Produce", kRequest, 21);
     const std::size_t appended = append(kLeader, model::AppendedBy::kClient, 5);
-    const Timeline told = timeline();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    const Timeline::Arrow& arrow = told.arrows.front();
+    const Timeline reported = timeline();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    const Timeline::Arrow& arrow = reported.arrows.front();
     EXPECT_EQ(arrow.label, "Produce");
     EXPECT_EQ(arrow.fate, Timeline::Fate::kArrived);
     EXPECT_EQ(arrow.from_row, arrow.to_row);
-    const Timeline::Row& row = told.rows[arrow.to_row];
+    const Timeline::Row& row = reported.rows[arrow.to_row];
     EXPECT_EQ(row.event, log_[appended].id);
     EXPECT_TRUE(std::ranges::find(row.more, log_[sent].id) != row.more.end());
 }
@@ -158,18 +159,18 @@ TEST_F(MessagesTest, a_batch_that_is_sent_again_is_drawn_as_such) {
     send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     receive(kLeader, kProducerProcess, "Produce", kRequest, 21);
     append(kLeader, model::AppendedBy::kClient, 5);
-    const Timeline told = timeline();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    EXPECT_EQ(told.arrows.front().fate, Timeline::Fate::kRepeated);
+    const Timeline reported = timeline();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    EXPECT_EQ(reported.arrows.front().fate, Timeline::Fate::kRepeated);
 }
 
 TEST_F(MessagesTest, a_message_that_a_fault_drops_is_told_even_when_all_held) {
     const std::size_t sent = send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     tell(kProducerProcess, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);
-    const Timeline told = make_timelines(log_, {}).front();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    EXPECT_EQ(told.arrows.front().fate, Timeline::Fate::kLost);
-    EXPECT_EQ(told.arrows.front().sent, log_[sent].id);
+    const Timeline reported = make_timelines(log_, {}).front();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    EXPECT_EQ(reported.arrows.front().fate, Timeline::Fate::kLost);
+    EXPECT_EQ(reported.arrows.front().sent, log_[sent].id);
 }
 
 TEST_F(MessagesTest, messages_that_a_fault_drops_repeatedly_are_one_row) {
@@ -178,18 +179,18 @@ TEST_F(MessagesTest, messages_that_a_fault_drops_repeatedly_are_one_row) {
         send(kFollower, kLeader, "WriteTxnMarkers", kRequest, id);
         tell(kFollower, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, id);
     }
-    const Timeline told = make_timelines(log_, {}).front();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    EXPECT_EQ(told.arrows.front().count, 22);
-    EXPECT_EQ(told.rows[told.arrows.front().to_row].note, "22 times, until 2201.000 ms");
+    const Timeline reported = make_timelines(log_, {}).front();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    EXPECT_EQ(reported.arrows.front().count, 22);
+    EXPECT_EQ(reported.rows[reported.arrows.front().to_row].note, "22 times, until 2201.000 ms");
 }
 
 TEST_F(MessagesTest, an_answer_with_an_error_is_labelled_with_it) {
     send(kLeader, kProducerProcess, "Produce", kResponse, 21, "NOT_LEADER_OR_FOLLOWER");
     tell(kLeader, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);
-    const Timeline told = make_timelines(log_, {}).front();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    EXPECT_EQ(told.arrows.front().label, "ProduceResponse NOT_LEADER_OR_FOLLOWER");
+    const Timeline reported = make_timelines(log_, {}).front();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    EXPECT_EQ(reported.arrows.front().label, "ProduceResponse NOT_LEADER_OR_FOLLOWER");
 }
 
 TEST_F(MessagesTest, a_message_that_led_to_several_facts_has_one_arrow) {
@@ -198,9 +199,9 @@ TEST_F(MessagesTest, a_message_that_led_to_several_facts_has_one_arrow) {
     append(kFollower, model::AppendedBy::kReplication, 5);
     now_ = now_ + 1_ms;
     append(kFollower, model::AppendedBy::kReplication, 6);
-    const Timeline told = timeline();
-    EXPECT_EQ(told.arrows.size(), 1u);
-    EXPECT_EQ(told.rows.size(), 3u);
+    const Timeline reported = timeline();
+    EXPECT_EQ(reported.arrows.size(), 1u);
+    EXPECT_EQ(reported.rows.size(), 3u);
 }
 
 TEST_F(MessagesTest, messages_that_never_arrive_are_one_lost_arrow_with_their_number) {
@@ -211,9 +212,9 @@ TEST_F(MessagesTest, messages_that_never_arrive_are_one_lost_arrow_with_their_nu
     send(kFollower, kLeader, "Fetch", kRequest, 32);
     now_ = now_ + 100_ms;
     append(kFollower, model::AppendedBy::kReplication, 5);
-    const Timeline told = timeline();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    const Timeline::Arrow& arrow = told.arrows.front();
+    const Timeline reported = timeline();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    const Timeline::Arrow& arrow = reported.arrows.front();
     EXPECT_EQ(arrow.fate, Timeline::Fate::kLost);
     EXPECT_EQ(arrow.count, 2);
     EXPECT_EQ(arrow.sent, log_[first].id);
@@ -230,11 +231,11 @@ TEST_F(MessagesTest, a_message_that_a_fault_delayed_comes_from_the_row_where_it_
     now_ = now_ + 130_ms;
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     append(kFollower, model::AppendedBy::kReplication, 5);
-    const Timeline told = timeline();
-    ASSERT_EQ(told.arrows.size(), 1u);
-    const Timeline::Arrow& arrow = told.arrows.front();
+    const Timeline reported = timeline();
+    ASSERT_EQ(reported.arrows.size(), 1u);
+    const Timeline::Arrow& arrow = reported.arrows.front();
     EXPECT_EQ(arrow.fate, Timeline::Fate::kDelayed);
-    EXPECT_EQ(arrow.to_row, told.rows.size() - 1);
+    EXPECT_EQ(arrow.to_row, reported.rows.size() - 1);
     EXPECT_LT(arrow.from_row, arrow.to_row);
     EXPECT_EQ(short_duration(arrow.arrived_at - arrow.sent_at), "230 ms");
 }

@@ -80,8 +80,8 @@ model::PartitionChanged change(std::string_view reason, std::vector<std::int32_t
             .recovering = false};
 }
 
-void answer_reassignment(Teller& teller, std::int64_t at) {
-    teller.tell(at, kOperator, model::OperatorAnswered{0, "reassign", "", ""});
+void respond_to_reassignment(Teller& teller, std::int64_t at) {
+    teller.tell(at, kOperator, model::OperatorRequestEnded{0, "reassign", "", ""});
 }
 
 TEST(FailedStarts, a_broker_that_shuts_down_has_a_row_and_a_consumer_that_ends_has_none) {
@@ -149,7 +149,7 @@ TEST(Reassignments, say_when_they_were_complete) {
         const sim::Subject epoch = teller.subject("leader_epoch", "orders-0", 0, 1);
         teller.tell(100, kController101,
                     change("alter_partition_reassignments", {1, 2, 3}, {1, 3}, {2}, {3}), {epoch});
-        answer_reassignment(teller, 110);
+        respond_to_reassignment(teller, 110);
         teller.tell(200, kController101, change("alter_partition", {1, 2}, {1, 2}, {}, {}),
                     {epoch});
     });
@@ -163,7 +163,7 @@ TEST(Reassignments, say_that_they_never_ended) {
         teller.tell(100, kController101,
                     change("alter_partition_reassignments", {1, 2, 3}, {1, 3}, {2}, {3}),
                     {teller.subject("leader_epoch", "orders-0", 0, 1)});
-        answer_reassignment(teller, 110);
+        respond_to_reassignment(teller, 110);
     });
     EXPECT_EQ(rows.back(), "move accepted; not complete when the run ended");
 }

@@ -58,7 +58,7 @@ TEST(TimelineText, shows_what_became_of_each_kind_of_message) {
 
 TEST(TimelineText, of_a_page_says_which_it_is) {
     const std::vector<Timeline> pages =
-        make_timelines(losing_events(), losing_run().verdict, {.rows_most = 2});
+        make_timelines(losing_events(), losing_run().verdict, {.max_rows = 2});
     ASSERT_GT(pages.size(), 1u);
     EXPECT_TRUE(to_text(pages[1]).starts_with(fmt::format("page 2 of {}: ", pages.size())));
 }

@@ -49,7 +49,7 @@ TEST(GroupHistory, knows_which_consumer_has_which_partitions) {
     EXPECT_EQ(groups.group_of("broker-1"), "");
 }
 
-// A log of facts about a group, without the fields that do not matter here.
+// A log of events about a group, without the fields that do not matter here.
 class GroupLog {
 public:
     void add(std::string_view kind, std::string_view process, std::string_view to = {}) {

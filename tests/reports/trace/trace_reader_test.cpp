@@ -11,8 +11,8 @@
 #include <iterator>
 #include <string>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 #include "sim/trace_file.h"
 #include "tests/model/text_equality.h"
 
@@ -24,7 +24,7 @@ namespace fs = std::filesystem;
 using sim::Instant;
 using sim::operator""_ms;
 
-/// One field of each type that facts have.
+/// One field of each type that events have.
 struct AllTypes {
     static constexpr std::string_view kName = "all_types";
     static constexpr std::string_view kMeaning = "something with all types of fields";
@@ -92,11 +92,11 @@ protected:
         EXPECT_EQ(log.error().cause, cause);
         EXPECT_EQ(log.error().what, what);
     }
-    /// As many facts as that, in a file.
-    void write_run(int facts) {
+    /// As many events as that, in a file.
+    void write_run(int events) {
         sim::Trace trace;
         auto file = sim::TraceFile::create(path_, trace);
-        for (int i = 0; i < facts; ++i) {
+        for (int i = 0; i < events; ++i) {
             trace.emit(Instant::origin() + sim::Duration::milliseconds(i), std::nullopt,
                        AllTypes{i, 1, std::to_string(i), true, i, {1, i}},
                        {.changed = sim::Changed::kYes});
@@ -121,8 +121,8 @@ RC_GTEST_FIXTURE_PROP(TraceReader, what_is_read_is_what_was_recorded, ()) {
     RC_ASSERT(file.has_value());
     trace.add_process("broker-1");
     trace.add_process("a \"name\"\n");
-    const int facts = *rc::gen::inRange(0, 40);
-    for (int i = 0; i < facts; ++i) {
+    const int events = *rc::gen::inRange(0, 40);
+    for (int i = 0; i < events; ++i) {
         std::optional<sim::Emitter> emitter;
         if (*rc::gen::arbitrary<bool>()) {
             emitter = sim::Emitter{sim::ProcessId(*rc::gen::element(0u, 1u)),

@@ -55,7 +55,7 @@ TEST(TransactionHistory, knows_which_partitions_committed_and_which_aborted) {
 )");
 }
 
-// A log of facts that name the transactional id "ledger" themselves.
+// A log of events that name the transactional id "ledger" themselves.
 class LedgerLog {
 public:
     void add(std::string_view kind, std::string_view process, std::string_view field = "",

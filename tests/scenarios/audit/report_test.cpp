@@ -27,32 +27,33 @@ AuditResult harmless_audit() {
         .is_completed = true};
 }
 
-Cell& do_harm(AuditResult& result, std::size_t row, Harm harm) {
-    return result.rows[row].cells[harm] = {.runs = 3, .groups = {0, 1}};
+Cell& do_damage(AuditResult& result, std::size_t row, ImpactKind impact) {
+    return result.rows[row].cells[impact] = {.runs = 3, .groups = {0, 1}};
 }
 
 std::string audit_text(const AuditResult& result) {
     return to_text(audit_document(result));
 }
 
-std::string answer_line(const AuditResult& result) {
+std::string response_line(const AuditResult& result) {
     const std::string text = audit_text(result);
     return text.substr(0, text.find('\n'));
 }
 
 TEST(AuditReport, the_answer_is_the_worst_harm_of_the_most_common_fault) {
     AuditResult result = harmless_audit();
-    EXPECT_EQ(answer_line(result),
+    EXPECT_EQ(response_line(result),
               "PASSED: The cluster survives 3 of 3 faults, such as one crash and one power loss");
-    do_harm(result, 0, Harm::kReadOutage).longest = sim::Duration::seconds(70);
-    EXPECT_EQ(answer_line(result), "AT RISK: One crash stops the consumers of 3 topics for 70 s");
-    do_harm(result, 2, Harm::kLost);
-    EXPECT_EQ(answer_line(result), "AT RISK: One lost disk loses acknowledged records of 3 topics");
-    do_harm(result, 1, Harm::kLost).groups = {1};
-    EXPECT_EQ(answer_line(result),
+    do_damage(result, 0, ImpactKind::kReadOutage).longest = sim::Duration::seconds(70);
+    EXPECT_EQ(response_line(result), "AT RISK: One crash stops the consumers of 3 topics for 70 s");
+    do_damage(result, 2, ImpactKind::kLost);
+    EXPECT_EQ(response_line(result),
+              "AT RISK: One lost disk loses acknowledged records of 3 topics");
+    do_damage(result, 1, ImpactKind::kLost).groups = {1};
+    EXPECT_EQ(response_line(result),
               "AT RISK: One power loss loses acknowledged records of __consumer_offsets");
     EXPECT_SHOWN(audit_text(result), "The same happens after disk-loss (3 topics in total).");
-    do_harm(result, 1, Harm::kLost);
+    do_damage(result, 1, ImpactKind::kLost);
     EXPECT_SHOWN(audit_text(result), "The same happens after disk-loss.");
 }
 
@@ -60,12 +61,12 @@ TEST(AuditReport, a_common_fault_comes_before_a_rare_one_whose_loss_is_still_nam
     AuditResult result = harmless_audit();
     result.rows[1].frequency = Frequency::kRare;
     using model::config::Scope;
-    do_harm(result, 1, Harm::kLost).fix = Fix{{{Scope::kBroker, "sync", "0", "1"}}, {}, ""};
-    do_harm(result, 0, Harm::kDuplicated).remedy = Cell::Remedy::kNone;
-    Cell& outage = do_harm(result, 2, Harm::kWriteOutage);
+    do_damage(result, 1, ImpactKind::kLost).fix = Fix{{{Scope::kBroker, "sync", "0", "1"}}, {}, ""};
+    do_damage(result, 0, ImpactKind::kDuplicated).fix_status = Cell::FixStatus::kNone;
+    Cell& outage = do_damage(result, 2, ImpactKind::kWriteOutage);
     outage.longest = sim::Duration::seconds(70);
     outage.fix = Fix{{{Scope::kBroker, "least", "3", "2"}}, {}, ""};
-    EXPECT_EQ(answer_line(result),
+    EXPECT_EQ(response_line(result),
               "AT RISK: One lost disk stops the producers of 3 topics for 70 s");
     EXPECT_SHOWN(audit_text(result), "Acknowledged records are lost after power-loss.");
     EXPECT_SHOWN(audit_text(result), "Fix 1: Use least=2 (now 3)\n");
@@ -75,51 +76,51 @@ TEST(AuditReport, a_common_fault_comes_before_a_rare_one_whose_loss_is_still_nam
 TEST(AuditReport, the_usual_duplicates_of_a_consumer_hide_no_loss) {
     AuditResult result = harmless_audit();
     result.rows[0] = {"consumer-crash", "A crash of a consumer", 20};
-    Cell& duplicates = do_harm(result, 0, Harm::kDuplicated);
-    Cell& loss = do_harm(result, 1, Harm::kLost);
-    duplicates.remedy = loss.remedy = Cell::Remedy::kNone;
+    Cell& duplicates = do_damage(result, 0, ImpactKind::kDuplicated);
+    Cell& loss = do_damage(result, 1, ImpactKind::kLost);
+    duplicates.fix_status = loss.fix_status = Cell::FixStatus::kNone;
     duplicates.concern = Concern::kRedelivery;
     loss.cause = "the disk forgot them";
     result.rows[1].frequency = Frequency::kOccasional;
-    EXPECT_SHOWN(answer_line(result), "One power loss loses acknowledged records");
+    EXPECT_SHOWN(response_line(result), "One power loss loses acknowledged records");
     result.rows[1].frequency = Frequency::kRare;
-    EXPECT_SHOWN(answer_line(result), "One power loss loses acknowledged records");
+    EXPECT_SHOWN(response_line(result), "One power loss loses acknowledged records");
     EXPECT_SHOWN(audit_text(result), "forgot");
 }
 
 TEST(AuditReport, a_loss_beyond_replication_is_named_and_fails_only_on_request) {
     AuditResult result = harmless_audit();
-    do_harm(result, 0, Harm::kDuplicated).concern = Concern::kRedelivery;
-    do_harm(result, 1, Harm::kLost).concern = Concern::kBeyondReplication;
-    EXPECT_SHOWN(answer_line(result), "PASSED: The cluster survives 2 of 3 faults");
+    do_damage(result, 0, ImpactKind::kDuplicated).concern = Concern::kRedelivery;
+    do_damage(result, 1, ImpactKind::kLost).concern = Concern::kBeyondReplication;
+    EXPECT_SHOWN(response_line(result), "PASSED: The cluster survives 2 of 3 faults");
     EXPECT_SHOWN(audit_text(result), "Acknowledged records are lost after power-loss.");
     EXPECT_SHOWN(audit_text(result), "Survived: crash, disk-loss.\n");
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
-    result.fail_on = {Harm::kLost};
-    EXPECT_EQ(answer_line(result), "FAILED: --fail-on forbids the lost records after power-loss");
+    result.fail_on = {ImpactKind::kLost};
+    EXPECT_EQ(response_line(result), "FAILED: --fail-on forbids the lost records after power-loss");
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
 }
 
 TEST(AuditReport, the_impact_on_an_assumed_client_is_neither_the_answer_nor_a_pass) {
     AuditResult result = harmless_audit();
-    do_harm(result, 0, Harm::kSkipped).concern = Concern::kAssumedClient;
-    EXPECT_SHOWN(answer_line(result), "UNDECIDED: The cluster survives 2 of 3");
+    do_damage(result, 0, ImpactKind::kSkipped).concern = Concern::kAssumedClient;
+    EXPECT_SHOWN(response_line(result), "UNDECIDED: The cluster survives 2 of 3");
     EXPECT_SHOWN(audit_text(result), "Some impacts of crash depend on a client");
-    do_harm(result, 2, Harm::kReordered);
-    EXPECT_SHOWN(answer_line(result), "AT RISK: One lost disk reorders");
+    do_damage(result, 2, ImpactKind::kReordered);
+    EXPECT_SHOWN(response_line(result), "AT RISK: One lost disk reorders");
 }
 
 TEST(AuditReport, nodes_that_may_be_several_clusters_do_not_pass) {
     AuditResult result = harmless_audit();
     result.deployment.assumed = {
         {.weight = Note::Weight::kLoss, .text = "", .doubts_cluster = true}};
-    EXPECT_SHOWN(answer_line(result), "UNDECIDED");
+    EXPECT_SHOWN(response_line(result), "UNDECIDED");
 }
 
 TEST(AuditReport, a_stuck_consumer_is_not_shown_as_the_short_outage_of_another_run) {
     AuditResult result = harmless_audit();
-    do_harm(result, 0, Harm::kReadOutage).longest = sim::Duration::seconds(12);
-    EXPECT_EQ(answer_line(result), "AT RISK: One crash stops the consumers of 3 topics");
+    do_damage(result, 0, ImpactKind::kReadOutage).longest = sim::Duration::seconds(12);
+    EXPECT_EQ(response_line(result), "AT RISK: One crash stops the consumers of 3 topics");
     EXPECT_NOT_SHOWN(audit_text(result), "12 s");
 }
 
@@ -127,14 +128,14 @@ TEST(AuditReport, records_that_could_not_be_checked_do_not_look_clean) {
     AuditResult result = harmless_audit();
     result.rows[2].unchecked = 1;
     result.rows[2].why_unchecked = "no leader";
-    do_harm(result, 2, Harm::kNotRecovered).groups = {};
+    do_damage(result, 2, ImpactKind::kNotRecovered).groups = {};
     const std::string text = audit_text(result);
     EXPECT_THAT(text, testing::ContainsRegex("disk-loss +\\? +3/20 +\\? +\\? +\\? +0/20"));
     EXPECT_SHOWN(text, "Records could not be checked after disk-loss (no leader).");
     EXPECT_NOT_SHOWN(text, "No acknowledged record was lost");
-    EXPECT_TRUE(may_have_harm(result.rows[2], {Harm::kLost}));
-    EXPECT_FALSE(may_have_harm(result.rows[2], {Harm::kReadOutage}));
-    result.fail_on = {Harm::kLost};
+    EXPECT_TRUE(may_have_impact(result.rows[2], {ImpactKind::kLost}));
+    EXPECT_FALSE(may_have_impact(result.rows[2], {ImpactKind::kReadOutage}));
+    result.fail_on = {ImpactKind::kLost};
     EXPECT_SHOWN(audit_junit(result, ""), "<error message=\"no leader\"");
     EXPECT_SHOWN(audit_json(result, ""), "\"not_recovered\": 3");
 }
@@ -142,8 +143,8 @@ TEST(AuditReport, records_that_could_not_be_checked_do_not_look_clean) {
 TEST(AuditReport, the_table_fits_the_terminal_with_harm_in_every_column) {
     AuditResult result = harmless_audit();
     result.rows[0].fault = "lagging-follower-then-power-loss";
-    for (const Harm harm : kAllHarms) {
-        Cell& cell = do_harm(result, 0, harm);
+    for (const ImpactKind impact : kAllImpacts) {
+        Cell& cell = do_damage(result, 0, impact);
         cell.runs = 20;
         cell.longest = sim::Duration::seconds(119);
     }
@@ -163,11 +164,11 @@ TEST(AuditReport, the_terminal_has_each_group_each_important_note_and_each_edit)
     EXPECT_NOT_SHOWN(audit_text(result), "It does not matter.");
     EXPECT_SHOWN(to_text(audit_document(result), {.level = reports::Document::Level::kDetail}),
                  "It does not matter.");
-    do_harm(result, 0, Harm::kLost).fix = Fix{{},
-                                              {{Edit::Kind::kInsert, "1\n2\n3\n4", "a", 1},
-                                               {Edit::Kind::kInsert, "5", "b", 1},
-                                               {Edit::Kind::kManual, "Beware"}},
-                                              ""};
+    do_damage(result, 0, ImpactKind::kLost).fix = Fix{{},
+                                                      {{Edit::Kind::kInsert, "1\n2\n3\n4", "a", 1},
+                                                       {Edit::Kind::kInsert, "5", "b", 1},
+                                                       {Edit::Kind::kManual, "Beware"}},
+                                                      ""};
     EXPECT_SHOWN(audit_text(result), "    4\n  In b, add after line 1:\n    5\n  Beware.");
 }
 
@@ -181,7 +182,7 @@ TEST(AuditReport, a_row_without_a_verdict_does_not_look_clean) {
                  "not applicable: no racks");
     EXPECT_SHOWN(audit_junit(result, ""), "<skipped message=\"5 runs without a verdict\"");
     result.rows[0].runs = result.rows[1].runs = 0;
-    EXPECT_EQ(answer_line(result), "UNDECIDED: No run ended with a verdict");
+    EXPECT_EQ(response_line(result), "UNDECIDED: No run ended with a verdict");
 }
 
 TEST(AuditReport, a_topic_that_was_not_simulated_does_not_look_clean) {
@@ -198,11 +199,11 @@ TEST(AuditReport, a_fix_is_shown_once_with_all_its_cells_and_lines) {
                    {Edit::Kind::kReplace, "  ISR: 2", "compose.yml", 19}},
                   "Writes stop earlier.",
                   20};
-    do_harm(result, 1, Harm::kLost).fix = fix;
-    do_harm(result, 2, Harm::kLost).fix = fix;
-    do_harm(result, 2, Harm::kSkipped).fix = fix;
-    do_harm(result, 0, Harm::kDuplicated).remedy = Cell::Remedy::kNone;
-    do_harm(result, 1, Harm::kDuplicated).remedy = Cell::Remedy::kOutOfTime;
+    do_damage(result, 1, ImpactKind::kLost).fix = fix;
+    do_damage(result, 2, ImpactKind::kLost).fix = fix;
+    do_damage(result, 2, ImpactKind::kSkipped).fix = fix;
+    do_damage(result, 0, ImpactKind::kDuplicated).fix_status = Cell::FixStatus::kNone;
+    do_damage(result, 1, ImpactKind::kDuplicated).fix_status = Cell::FixStatus::kOutOfTime;
     result.known_bugs = {{"stale-min-isr", "It is stale", "Restart", "crash", 2, "my plan.toml"}};
     const std::string text = audit_text(result);
     EXPECT_THAT(text, testing::ContainsRegex("power-loss +3/20 [^\n]* 1,none\n"));
@@ -236,7 +237,7 @@ TEST(AuditReport, names_of_the_user_become_neither_markup_nor_escape_sequences) 
     result.deployment.ignored = {{Note::Weight::kNone, name}};
     result.groups[0].names = {name};
     result.known_bugs = {{name, name, name, name, 1, name}};
-    Cell& cell = do_harm(result, 0, Harm::kLost);
+    Cell& cell = do_damage(result, 0, ImpactKind::kLost);
     cell.cause = cell.plan = cell.report = cell.timeline = name;
     cell.fix = {{{model::config::Scope::kTopic, "k", name, name, {name}}},
                 {{Edit::Kind::kInsert, name, name, 1}},
@@ -246,15 +247,17 @@ TEST(AuditReport, names_of_the_user_become_neither_markup_nor_escape_sequences) 
     EXPECT_SHOWN(html, "&lt;i&gt;");
     EXPECT_NOT_SHOWN(html, "<i>");
     EXPECT_NOT_SHOWN(html, "\x1b[2J");
-    result.fail_on = {Harm::kLost};
+    result.fail_on = {ImpactKind::kLost};
     EXPECT_NOT_SHOWN(audit_json(result, "") + audit_junit(result, ""), "\xff");
 }
 
 TEST(AuditReport, harms_are_parsed_by_their_names) {
-    EXPECT_EQ(parse_harms("read-outage,lost").value(), (std::set{Harm::kLost, Harm::kReadOutage}));
-    EXPECT_EQ(parse_harms("any").value().size(), kAllHarms.size());
-    EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is not an impact; expected lost, not");
-    EXPECT_FALSE(parse_harms(""));
+    EXPECT_EQ(parse_impacts("read-outage,lost").value(),
+              (std::set{ImpactKind::kLost, ImpactKind::kReadOutage}));
+    EXPECT_EQ(parse_impacts("any").value().size(), kAllImpacts.size());
+    EXPECT_SHOWN(parse_impacts("lost,loss").error(),
+                 "\"loss\" is not an impact; expected lost, not");
+    EXPECT_FALSE(parse_impacts(""));
 }
 
 }  // namespace

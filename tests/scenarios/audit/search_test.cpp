@@ -13,8 +13,8 @@
 #include "scenarios/audit/read/read_files.h"
 #include "scenarios/audit/search/examples.h"
 #include "scenarios/audit/search/fix_search.h"
+#include "scenarios/audit/search/impact_columns.h"
 #include "scenarios/audit/search/run_audit.h"
-#include "scenarios/audit/search/run_harm.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "sim/native/os/private_folder.h"
 #include "tests/model/text_equality.h"
@@ -35,33 +35,35 @@ Outcome outcome_with_loss() {
     return outcome;
 }
 
-TEST(HarmOfRun, a_loss_has_its_topic_and_its_cause) {
-    const RunHarm run = harm_of(outcome_with_loss(), {});
-    EXPECT_EQ(run.columns[Harm::kLost].cause,
+TEST(ColumnsOfRun, a_loss_has_its_topic_and_its_cause) {
+    const ImpactColumns run = impact_of(outcome_with_loss(), {});
+    EXPECT_EQ(run.columns[ImpactKind::kLost].cause,
               "2 of 10 acknowledged records were lost: they are in no log");
-    EXPECT_EQ(run.columns[Harm::kLost].topics, std::set<std::string>{"orders"});
-    EXPECT_FALSE(run.has(Harm::kDuplicated));
+    EXPECT_EQ(run.columns[ImpactKind::kLost].topics, std::set<std::string>{"orders"});
+    EXPECT_FALSE(run.has(ImpactKind::kDuplicated));
 }
 
-TEST(HarmOfRun, an_outage_is_harm_only_if_it_is_longer_than_a_failover) {
+TEST(ColumnsOfRun, an_outage_is_harm_only_if_it_is_longer_than_a_failover) {
     const auto with_outage = [](sim::Duration length) {
         Outcome outcome = clean_outcome();
         const sim::Instant from = sim::Instant::origin();
         outcome.run_impact.longest_read_outage = {
             {from, from + length}, "g", "t", "t-0", "a crash"};
-        return harm_of(outcome, {});
+        return impact_of(outcome, {});
     };
-    EXPECT_FALSE(with_outage(kLongestFailover).has(Harm::kReadOutage));
-    EXPECT_EQ(with_outage(kLongestFailover).columns[Harm::kReadOutage].longest, kLongestFailover);
-    EXPECT_TRUE(with_outage(kLongestFailover + sim::Duration::seconds(1)).has(Harm::kReadOutage));
+    EXPECT_FALSE(with_outage(kLongestFailover).has(ImpactKind::kReadOutage));
+    EXPECT_EQ(with_outage(kLongestFailover).columns[ImpactKind::kReadOutage].longest,
+              kLongestFailover);
+    EXPECT_TRUE(
+        with_outage(kLongestFailover + sim::Duration::seconds(1)).has(ImpactKind::kReadOutage));
 }
 
-TEST(HarmOfRun, a_stuck_consumer_is_a_read_outage_unless_a_long_outage_explains_it) {
+TEST(ColumnsOfRun, a_stuck_consumer_is_a_read_outage_unless_a_long_outage_explains_it) {
     Outcome outcome = clean_outcome();
     outcome.ending = Outcome::Ending::kViolated;
     outcome.failures = {
         {"liveness.consumers-catch-up", "", "g repeats a record", "", "", "poison"}};
-    const auto column = [&] { return harm_of(outcome, {}).columns[Harm::kReadOutage]; };
+    const auto column = [&] { return impact_of(outcome, {}).columns[ImpactKind::kReadOutage]; };
     EXPECT_EQ(column().cause, "g repeats a record");
     EXPECT_EQ(column().property, "liveness.consumers-catch-up");
     const sim::Instant from = sim::Instant::origin();
@@ -86,85 +88,86 @@ TEST(RunsOfRows, a_fix_of_unclean_elections_is_tested_on_the_replicas_of_the_sam
                   runs.plan({RowRuns::kUnchanged, row, run}).faults);
 }
 
-TEST(HarmOfRun, an_internal_error_takes_precedence_over_a_loss_in_the_exit_code) {
-    AuditResult result{.deployment = {}, .is_completed = true, .fail_on = {Harm::kLost}};
-    result.rows.emplace_back().cells[Harm::kLost].runs = 1;
-    result.broken_run = harm_of({.ending = Outcome::Ending::kOverLimit}, {}).broken;
+TEST(ColumnsOfRun, an_internal_error_takes_precedence_over_a_loss_in_the_exit_code) {
+    AuditResult result{.deployment = {}, .is_completed = true, .fail_on = {ImpactKind::kLost}};
+    result.rows.emplace_back().cells[ImpactKind::kLost].runs = 1;
+    result.broken_run = impact_of({.ending = Outcome::Ending::kOverLimit}, {}).broken;
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
-    result.broken_run = harm_of({.ending = Outcome::Ending::kInternalError}, {}).broken;
+    result.broken_run = impact_of({.ending = Outcome::Ending::kInternalError}, {}).broken;
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kInternal);
 }
 
-TEST(HarmOfRun, a_run_that_proves_nothing_is_not_clean) {
-    EXPECT_TRUE(harm_of(clean_outcome(), {}).has_verdict);
+TEST(ColumnsOfRun, a_run_that_proves_nothing_is_not_clean) {
+    EXPECT_TRUE(impact_of(clean_outcome(), {}).has_verdict);
     std::vector<Outcome> outcomes(3, clean_outcome());
     outcomes[0].ending = Outcome::Ending::kOverLimit;
     outcomes[1].why = "fault 1 hit nothing";
     outcomes[2].run_impact.acknowledged = 0;
-    for (const Outcome& each : outcomes) EXPECT_FALSE(harm_of(each, {}).has_verdict);
+    for (const Outcome& each : outcomes) EXPECT_FALSE(impact_of(each, {}).has_verdict);
 }
 
-TEST(HarmOfRun, a_cluster_that_does_not_recover_is_harm_and_undecided_durability_is_not_clean) {
+TEST(ColumnsOfRun, a_cluster_that_does_not_recover_is_harm_and_undecided_durability_is_not_clean) {
     Outcome outcome = clean_outcome();
     outcome.doubts = {{.property = "durability.acked-survives", .signature = "", .summary = "why"}};
-    EXPECT_FALSE(harm_of(outcome, {}).has_verdict);
+    EXPECT_FALSE(impact_of(outcome, {}).has_verdict);
     outcome.ending = Outcome::Ending::kViolated;
     outcome.failures = {{"liveness.cluster-recovers", "", "no controller", "", "", "one voter"}};
-    const RunHarm run = harm_of(outcome, {});
+    const ImpactColumns run = impact_of(outcome, {});
     EXPECT_TRUE(run.has_verdict);
-    EXPECT_EQ(run.columns[Harm::kNotRecovered].cause, "no controller");
+    EXPECT_EQ(run.columns[ImpactKind::kNotRecovered].cause, "no controller");
     EXPECT_EQ(run.why_unchecked, "why");
 }
 
-TEST(HarmOfRun, a_bug_of_kafka_counts_only_in_the_releases_that_have_it) {
+TEST(ColumnsOfRun, a_bug_of_kafka_counts_only_in_the_releases_that_have_it) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"marker-compacted-before-copy"};  // 3.9 to 4.4
-    const RunHarm affected = harm_of(outcome, {4, 0});
+    const ImpactColumns affected = impact_of(outcome, {4, 0});
     ASSERT_EQ(affected.bugs.size(), 1U);
     EXPECT_EQ(affected.bugs[0].caveat, outcome.caveats[0]);
-    EXPECT_TRUE(affected.has(Harm::kLost));
-    const RunHarm earlier = harm_of(outcome, {3, 8});
+    EXPECT_TRUE(affected.has(ImpactKind::kLost));
+    const ImpactColumns earlier = impact_of(outcome, {3, 8});
     EXPECT_TRUE(earlier.bugs.empty());
     EXPECT_FALSE(earlier.has_verdict);
 }
 
-TEST(HarmOfRun, a_bug_that_was_seen_in_another_release_counts_and_that_is_said) {
+TEST(ColumnsOfRun, a_bug_that_was_seen_in_another_release_counts_and_that_is_said) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"wiped-replica-not-elected"};
-    EXPECT_THAT(harm_of(outcome, {4, 4}).bugs.at(0).summary,
+    EXPECT_THAT(impact_of(outcome, {4, 4}).bugs.at(0).summary,
                 ::testing::EndsWith("(affected releases: 4.4.0)"));
-    const RunHarm earlier = harm_of(outcome, {3, 6});
-    EXPECT_TRUE(earlier.has(Harm::kLost));
+    const ImpactColumns earlier = impact_of(outcome, {3, 6});
+    EXPECT_TRUE(earlier.has(ImpactKind::kLost));
     EXPECT_THAT(earlier.bugs.at(0).summary, ::testing::HasSubstr("not known whether 3.6 has it"));
 }
 
-TEST(HarmOfRun, a_broken_promise_without_a_known_cause_is_listed) {
+TEST(ColumnsOfRun, a_broken_promise_without_a_known_cause_is_listed) {
     Outcome outcome = outcome_with_loss();
-    outcome.failures = {{.property = "a", .signature = "a-1", .unpromised = "acks=1"}};
-    EXPECT_TRUE(harm_of(outcome, {}).bugs.empty());
+    outcome.failures = {{.property = "a", .signature = "a-1", .why_not_guaranteed = "acks=1"}};
+    EXPECT_TRUE(impact_of(outcome, {}).bugs.empty());
     outcome.failures.push_back({.property = "b", .signature = "b-1", .summary = "it broke"});
-    const RunHarm run = harm_of(outcome, {});
+    const ImpactColumns run = impact_of(outcome, {});
     ASSERT_EQ(run.bugs.size(), 1U);
     EXPECT_EQ(run.bugs[0].summary, "it broke");
 }
 
 TEST(PriceOfFix, names_failed_sends_and_new_harm) {
-    const RunHarm before{.sent = 1000, .latency = sim::Duration::microseconds(1'500)};
-    RunHarm after{.sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
-    after.columns[Harm::kDuplicated].cause = "a retry";
-    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
+    const ImpactColumns before{.sent = 1000, .latency = sim::Duration::microseconds(1'500)};
+    ImpactColumns after{
+        .sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
+    after.columns[ImpactKind::kDuplicated].cause = "a retry";
+    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const ImpactColumns*>{&after}),
               "Records are now duplicated in 1 of the runs. The median send latency rises from 1.5 "
               "to 4.0 ms. Failed sends rise from 0% to 1%.");
 }
 
 TEST(PriceOfFix, begins_with_an_outage_that_is_new_harm) {
-    const RunHarm before;
-    RunHarm after;
-    after.columns[Harm::kReadOutage] = {.cause = "no leader",
-                                        .longest = sim::Duration::seconds(116)};
-    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const RunHarm*>{&after}),
+    const ImpactColumns before;
+    ImpactColumns after;
+    after.columns[ImpactKind::kReadOutage] = {.cause = "no leader",
+                                              .longest = sim::Duration::seconds(116)};
+    EXPECT_EQ(price_of(std::vector{&before}, std::vector<const ImpactColumns*>{&after}),
               "The longest read outage grows from 0 to 116 s, which is a new impact.");
-    EXPECT_EQ(price_of(std::vector<const RunHarm*>{&after}, std::vector{&before}),
+    EXPECT_EQ(price_of(std::vector<const ImpactColumns*>{&after}, std::vector{&before}),
               "Latency, failed sends and outages were no worse in these runs.");
 }
 
@@ -184,8 +187,9 @@ TEST(SearchOnLastReplica, two_changes_are_preferred_to_a_sync_of_each_write) {
         RowRuns runs(deployment, cluster, 1, 1);
         const RowRuns::Stop never = [] { return false; };
         runs.run({{RowRuns::kUnchanged, index, 0}, {RowRuns::kUnchanged, index, 1}}, never);
-        Cell& lost = row->cells[Harm::kLost];
-        for (const RunHarm* run : runs.unchanged(index)) lost.runs += run->has(Harm::kLost);
+        Cell& lost = row->cells[ImpactKind::kLost];
+        for (const ImpactColumns* run : runs.unchanged(index))
+            lost.runs += run->has(ImpactKind::kLost);
         FixSearch(runs).search(result, never);
         ASSERT_TRUE(lost.fix) << fault;
         std::set<std::string> keys;
@@ -207,20 +211,21 @@ TEST(SearchOnOneNode, the_fixes_together_give_a_cluster_that_recovers_and_can_be
     RowRuns runs(deployment, cluster, 10, 1);
     const RowRuns::Stop never = [] { return false; };
     for (std::size_t run = 0; run < 4; ++run) runs.run({{RowRuns::kUnchanged, index, run}}, never);
-    for (const RunHarm* run : runs.unchanged(index)) {
-        for (const Harm harm : {Harm::kLost, Harm::kNotRecovered}) {
-            row->cells[harm].runs += run->has(harm);
+    for (const ImpactColumns* run : runs.unchanged(index)) {
+        for (const ImpactKind impact : {ImpactKind::kLost, ImpactKind::kNotRecovered}) {
+            row->cells[impact].runs += run->has(impact);
         }
     }
-    ASSERT_GT(row->cells[Harm::kNotRecovered].runs, 0);
+    ASSERT_GT(row->cells[ImpactKind::kNotRecovered].runs, 0);
     FixSearch(runs).search(result, never);
     ASSERT_TRUE(result.all_fixes);
     const SmallCluster fixed =
         small_cluster_of(with_changes(deployment, result.all_fixes->changes)).value();
     for (std::uint64_t seed = 10; seed < 14; ++seed) {
-        const RunHarm run =
-            harm_of(attempt(plan_of(fixed, "disk-loss", seed), RowRuns::kLimits), {});
-        EXPECT_FALSE(run.has(Harm::kLost) || run.has(Harm::kNotRecovered) || run.is_unchecked());
+        const ImpactColumns run =
+            impact_of(attempt(plan_of(fixed, "disk-loss", seed), RowRuns::kLimits), {});
+        EXPECT_FALSE(run.has(ImpactKind::kLost) || run.has(ImpactKind::kNotRecovered) ||
+                     run.is_unchecked());
     }
 }
 
@@ -238,12 +243,12 @@ protected:
         for (std::size_t run = 0; run < kRuns; ++run) {
             runs.run({{RowRuns::kUnchanged, row, run}}, never);
         }
-        lost() = {.runs = std::ranges::count_if(runs.unchanged(row), [](const RunHarm* run) {
-                      return run->has(Harm::kLost);
+        lost() = {.runs = std::ranges::count_if(runs.unchanged(row), [](const ImpactColumns* run) {
+                      return run->has(ImpactKind::kLost);
                   })};
         ASSERT_GT(lost().runs, 0);
     }
-    Cell& lost() { return result.rows[row].cells[Harm::kLost]; }
+    Cell& lost() { return result.rows[row].cells[ImpactKind::kLost]; }
 
     const Deployment deployment =
         read_texts({{"server.properties",
@@ -262,7 +267,7 @@ TEST_F(SearchOnLostDisk, the_fix_clears_the_same_runs_with_any_number_of_workers
         RowRuns runs(deployment, cluster, 1, workers);
         run_row(runs);
         ASSERT_TRUE(FixSearch(runs).search(result, never));
-        ASSERT_EQ(lost().remedy, Cell::Remedy::kFound);
+        ASSERT_EQ(lost().fix_status, Cell::FixStatus::kFound);
         EXPECT_EQ(lost().fix->runs, std::int64_t{kRuns});
         EXPECT_FALSE(lost().fix->edits.empty());
         ASSERT_TRUE(result.all_fixes);
@@ -282,10 +287,10 @@ TEST_F(SearchOnLostDisk, a_stopped_search_is_out_of_time_and_can_continue) {
     run_row(runs);
     FixSearch search(runs);
     EXPECT_FALSE(search.search(result, [] { return true; }));
-    EXPECT_EQ(lost().remedy, Cell::Remedy::kOutOfTime);
+    EXPECT_EQ(lost().fix_status, Cell::FixStatus::kOutOfTime);
     EXPECT_FALSE(result.all_fixes);
     EXPECT_TRUE(search.search(result, never));
-    EXPECT_EQ(lost().remedy, Cell::Remedy::kFound);
+    EXPECT_EQ(lost().fix_status, Cell::FixStatus::kFound);
 }
 
 TEST_F(SearchOnLostDisk, the_example_is_smaller_and_has_the_same_harm_on_the_same_cluster) {
@@ -303,7 +308,7 @@ TEST_F(SearchOnLostDisk, the_example_is_smaller_and_has_the_same_harm_on_the_sam
     EXPECT_EQ(plan.cluster, whole.cluster);
     const Outcome outcome = attempt(plan, RowRuns::kLimits);
     EXPECT_LT(outcome.stats.events, attempt(whole).stats.events);
-    EXPECT_EQ(harm_of(outcome, {}).columns[Harm::kLost].cause, lost().cause);
+    EXPECT_EQ(impact_of(outcome, {}).columns[ImpactKind::kLost].cause, lost().cause);
 }
 
 TEST_F(SearchOnLostDisk, an_interrupted_audit_returns_rows_without_runs) {

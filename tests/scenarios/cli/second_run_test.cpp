@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 #include "sim/native/os/owned_descriptor.h"
 
 namespace assize::scenarios {
@@ -34,12 +34,12 @@ LiveRun run_of(std::uint32_t host, std::uint64_t trace_hash) {
     return run;
 }
 
-struct Answer {
+struct Response {
     ExitCode code;
     std::string errors;
 };
 
-Answer answer_to(const LiveRun& first, const LiveRun& second) {
+Response response_to(const LiveRun& first, const LiveRun& second) {
     const os::OwnedDescriptor original(dup(STDERR_FILENO));
     const os::OwnedDescriptor captured(memfd_create("stderr", 0));
     dup2(captured.get(), STDERR_FILENO);
@@ -53,29 +53,29 @@ Answer answer_to(const LiveRun& first, const LiveRun& second) {
 }
 
 TEST(TwoRunsOfAPlan, that_are_the_same_are_no_news) {
-    const Answer answer = answer_to(run_of(2, 7), run_of(2, 7));
-    EXPECT_EQ(answer.code, ExitCode::kHeld);
-    EXPECT_EQ(answer.errors, "");
+    const Response response = response_to(run_of(2, 7), run_of(2, 7));
+    EXPECT_EQ(response.code, ExitCode::kHeld);
+    EXPECT_EQ(response.errors, "");
 }
 
 TEST(TwoRunsOfAPlan, that_differ_name_the_first_event_that_does) {
-    const Answer answer = answer_to(run_of(2, 7), run_of(3, 8));
-    EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
-    EXPECT_EQ(static_cast<int>(answer.code), 3) << "as the contract says";
-    EXPECT_NE(answer.errors.find("two runs of the same plan differ, with seed 42: event #2 is "
-                                 "the first that differs"),
+    const Response response = response_to(run_of(2, 7), run_of(3, 8));
+    EXPECT_EQ(response.code, ExitCode::kNonDeterminism);
+    EXPECT_EQ(static_cast<int>(response.code), 3) << "as the contract says";
+    EXPECT_NE(response.errors.find("two runs of the same plan differ, with seed 42: event #2 is "
+                                   "the first that differs"),
               std::string::npos)
-        << answer.errors;
-    EXPECT_NE(answer.errors.find("host=2"), std::string::npos) << answer.errors;
-    EXPECT_NE(answer.errors.find("host=3"), std::string::npos) << answer.errors;
-    EXPECT_NE(answer.errors.find("Reproduce:  assize run x.toml --check-determinism"),
+        << response.errors;
+    EXPECT_NE(response.errors.find("host=2"), std::string::npos) << response.errors;
+    EXPECT_NE(response.errors.find("host=3"), std::string::npos) << response.errors;
+    EXPECT_NE(response.errors.find("Reproduce:  assize run x.toml --check-determinism"),
               std::string::npos);
 }
 
 TEST(TwoRunsOfAPlan, that_differ_in_their_hashes_alone_differ_too) {
-    const Answer answer = answer_to(run_of(2, 7), run_of(2, 8));
-    EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
-    EXPECT_NE(answer.errors.find("their trace hashes differ"), std::string::npos);
+    const Response response = response_to(run_of(2, 7), run_of(2, 8));
+    EXPECT_EQ(response.code, ExitCode::kNonDeterminism);
+    EXPECT_NE(response.errors.find("their trace hashes differ"), std::string::npos);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// No guarantee passes unchecked with ZooKeeper because a fact of KRaft is missing.
+// No guarantee passes unchecked with ZooKeeper because an event of KRaft is missing.
 
 #include <gtest/gtest.h>
 
@@ -88,7 +88,7 @@ TEST_P(PlantedBugInBothModes, breaks_the_same_promise) {
         const checkers::Verdict verdict = verdict_in_mode(GetParam().scenario, settings);
         const PropertyVerdict& found = *verdict.find(GetParam().property);
         EXPECT_TRUE(found.status == Status::kViolated &&
-                    found.promise == checkers::Promise::kPromised && !found.caveat)
+                    found.guaranteed == checkers::Guaranteed::kYes && !found.caveat)
             << (has_zookeeper ? "with ZooKeeper" : "with KRaft");
     }
 }

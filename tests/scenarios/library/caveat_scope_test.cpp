@@ -70,7 +70,7 @@ Examined examine(const Plan& plan) {
         run_of_plan.occurrences = own->attribution().occurrences();
         for (const checkers::Findings& findings : own->findings()) {
             for (Violation each : findings.violations) {
-                if (!own->contract().of(findings.property, each).is_promised()) continue;
+                if (!own->contract().of(findings.property, each).is_guaranteed()) continue;
                 each.describe = nullptr;
                 run_of_plan.violations.emplace_back(findings.property, std::move(each));
             }
@@ -386,7 +386,7 @@ Scenario with(Scenario scenario, const Bystander& bystander, const Pairing& pair
     return scenario;
 }
 
-bool is_of_bystander(const Scope& scope) {
+bool concerns_bystander(const Scope& scope) {
     return scope.partition.starts_with("bystander-") || scope.group == "bystander" ||
            scope.transactional_id == "bystander";
 }
@@ -395,7 +395,7 @@ void expect_reported(const RunResult& result, Property property) {
     const checkers::PropertyVerdict& found = *result.verdict.find(property);
     SCOPED_TRACE(found.name + ": " + found.reason);
     EXPECT_EQ(found.status, checkers::Status::kViolated);
-    EXPECT_EQ(found.promise, checkers::Promise::kPromised);
+    EXPECT_EQ(found.guaranteed, checkers::Guaranteed::kYes);
     EXPECT_FALSE(found.caveat);
     EXPECT_EQ(result.verdict.result, checkers::Result::kViolated);
 }
@@ -405,14 +405,15 @@ bool check_pair(const Examined& seen, const Caveat& caveat, Anomaly anomaly, Sta
     sim::EventId cause = checkers::kEndOfRun;
     for (const auto& [property, violation] : seen.violations) {
         const Occurrence* found = seen.cause_of(violation, &caveat);
-        if (found && !is_of_bystander(violation.scope)) cause = std::min(cause, found->cause.event);
+        if (found && !concerns_bystander(violation.scope))
+            cause = std::min(cause, found->cause.event);
     }
     const bool occurs = std::ranges::count(seen.result.verdict.caveats(), &caveat.info) > 0;
     if (!occurs || cause == checkers::kEndOfRun || !seen.result.errors.empty()) return false;
 
     bool shows = false;
     for (const auto& [property, violation] : seen.violations) {
-        if (violation.anomaly != anomaly || !is_of_bystander(violation.scope)) continue;
+        if (violation.anomaly != anomaly || !concerns_bystander(violation.scope)) continue;
         if (start == kBefore && violation.at >= cause) continue;
         shows |= start != kAfter || violation.at >= cause;
         if (const Occurrence* hiding = seen.cause_of(violation)) {
@@ -428,14 +429,14 @@ class BugBesideCaveat : public testing::TestWithParam<Pairing> {};
 
 TEST_P(BugBesideCaveat, is_reported) {
     // The bystander changes the timing, and some causes need a certain one.
-    constexpr std::uint64_t kSeedsMost = 10;
+    constexpr std::uint64_t kMaxSeeds = 10;
     ASSERT_TRUE(caveat_of(GetParam().caveat));
     const Caveat& caveat = *caveat_of(GetParam().caveat);
     const Scenario own = read_library_file(std::string(caveat.info.scenario));
     for (const Bystander& bystander : GetParam().bystanders) {
         const Scenario both = with(own, bystander, GetParam());
         bool shows = false;
-        for (std::uint64_t seed = own.seed; seed < own.seed + kSeedsMost && !shows; ++seed) {
+        for (std::uint64_t seed = own.seed; seed < own.seed + kMaxSeeds && !shows; ++seed) {
             SCOPED_TRACE(fmt::format("{}, seed {}", bystander.file, seed));
             const Examined seen = examine(plan_of(both, seed));
             ASSERT_FALSE(seen.result.crash) << *seen.result.crash;

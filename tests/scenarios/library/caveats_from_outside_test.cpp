@@ -81,7 +81,7 @@ bool names_caveat(const checkers::Verdict& verdict, std::string_view id) {
 TEST(CaveatsFromOutside, are_the_listed_ones) {
     std::set<std::string_view> declared;
     for (const checkers::Caveat* caveat : checkers::caveat_catalogue()) {
-        if (!caveat->needs_facts_of_nodes) declared.insert(caveat->info.id);
+        if (!caveat->needs_node_events) declared.insert(caveat->info.id);
     }
     EXPECT_EQ(declared, kRecognisedFromOutside);
 }
@@ -118,9 +118,9 @@ private:
     const Withheld& withheld_;
 };
 
-template <class Fact>
+template <class Payload>
 bool is_any(const sim::Event& event) {
-    return event.as<Fact>() != nullptr;
+    return event.as<Payload>() != nullptr;
 }
 
 /// The checkers no longer know the host of broker-1, so one replica seems to keep its records.

@@ -26,7 +26,7 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::uint64_t kSeeds = 3;
-constexpr std::size_t kFailuresMost = 5;  // More failures give no new information.
+constexpr std::size_t kMaxFailures = 5;  // More failures give no new information.
 const std::string kFolder = source_path("scenarios/library");
 
 /// Expects a violation that does not happen: each run must fail.
@@ -90,12 +90,12 @@ void expect_results(const Scenario& scenario, const std::vector<std::uint64_t>& 
             fmt::format("{}\nreproduce: assize run {} --seed {}", wrong, scenario.name, seed);
         EXPECT_NE(seed, scenario.seed) << "the scenario's own seed must show it: " << failure;
         failures.push_back(failure);
-        if (failures.size() >= kFailuresMost && expects_nothing) break;
+        if (failures.size() >= kMaxFailures && expects_nothing) break;
     }
     // A violation can depend on chance; a guarantee must always hold.
     const std::size_t forgiven = expects_nothing ? 0 : seeds.size() / 10;
     const std::size_t count = failures.size();
-    if (count > kFailuresMost) failures.resize(kFailuresMost);
+    if (count > kMaxFailures) failures.resize(kMaxFailures);
     EXPECT_LE(count, forgiven) << fmt::format("{} of {} seeds:\n{}", count, seeds.size(),
                                               fmt::join(failures, "\n"));
 }

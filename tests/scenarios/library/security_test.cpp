@@ -30,12 +30,12 @@ bool has_field(const Recorded& run, const char* kind, const char* field, const c
 
 /// Expects that the client was refused, and that it sent records before and afterwards.
 void expect_outage_of(const Recorded& run, const std::string& client) {
-    const std::vector<std::size_t> refusals = run.all_by("client_refused", client);
+    const std::vector<std::size_t> rejections = run.all_by("client_refused", client);
     const std::vector<std::size_t> appends = run.all_by("send_ended", client);
-    ASSERT_FALSE(refusals.empty());
+    ASSERT_FALSE(rejections.empty());
     ASSERT_FALSE(appends.empty());
-    EXPECT_LT(appends.front(), refusals.front());
-    EXPECT_GT(appends.back(), refusals.back());
+    EXPECT_LT(appends.front(), rejections.front());
+    EXPECT_GT(appends.back(), rejections.back());
 }
 
 TEST(SecureScenario, refuses_an_expired_certificate_only_on_new_connections) {

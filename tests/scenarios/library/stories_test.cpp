@@ -74,7 +74,7 @@ void expect_readable(const reports::Picture& picture) {
 }
 
 void expect_sentences(const reports::Story& story) {
-    EXPECT_LE(story.steps.size(), reports::Story::kStepsMost);
+    EXPECT_LE(story.steps.size(), reports::Story::kMaxSteps);
     EXPECT_TRUE(std::ranges::is_sorted(story.steps, {}, &reports::StoryStep::at_ns));
     for (const reports::StoryStep& step : story.steps) {
         EXPECT_EQ(step.sentence.back(), '.') << step.sentence;
@@ -113,9 +113,9 @@ TEST_P(LibraryStory, has_each_needed_fault_and_a_readable_picture) {
 INSTANTIATE_TEST_SUITE_P(Scenarios, LibraryStory, testing::ValuesIn(scenarios_with_stories()),
                          [](const auto& test) { return test.param; });
 
-std::optional<std::vector<std::int64_t>> needed_in(const Plan& plan, std::int64_t events_most) {
+std::optional<std::vector<std::int64_t>> needed_in(const Plan& plan, std::int64_t max_events) {
     const RunResult result = run(plan);
-    return faults_needed_for(plan, Reruns(result, {.max_events = events_most}));
+    return faults_needed_for(plan, Reruns(result, {.max_events = max_events}));
 }
 
 TEST(NeededFaults, are_the_partition_and_the_crash_but_not_a_fault_of_another_node) {

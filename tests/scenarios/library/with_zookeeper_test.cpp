@@ -35,8 +35,8 @@ TEST_P(WithZooKeeper, has_no_unexplained_violation_or_is_refused_with_the_reason
     Scenario scenario;
     try {
         scenario = read_library_file(GetParam(), std::vector<std::string>{"cluster.zookeepers=3"});
-    } catch (const std::invalid_argument& refusal) {
-        const std::string reason = refusal.what();
+    } catch (const std::invalid_argument& rejection) {
+        const std::string reason = rejection.what();
         EXPECT_NE(reason.find(GetParam() + ".toml:"), std::string::npos) << reason;
         EXPECT_NE(reason.find("KRaft"), std::string::npos) << reason;
         return;

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "scenarios/plan/format/read_scenario.h"
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
@@ -139,7 +139,7 @@ std::map<std::string, std::string> checked_claims(const Plan& plan, sim::Duratio
         const bool is_fine =
             each.status == checkers::Status::kHeld || each.status == checkers::Status::kVacuous;
         if (!is_fine) claims[each.name] = to_string(each.status);
-        EXPECT_TRUE(is_fine || each.caveat || each.promise == checkers::Promise::kNone ||
+        EXPECT_TRUE(is_fine || each.caveat || each.guaranteed == checkers::Guaranteed::kNo ||
                     each.status == checkers::Status::kUndecided)
             << each.name << ": " << each.summary;
     }

@@ -25,7 +25,7 @@ namespace assize::scenarios {
 namespace {
 
 enum class SendsAs : bool { kSingleEvents, kRuns };
-enum class ReadHarm : std::uint8_t { kNone, kChanged, kLost, kRepeated, kSwapped };
+enum class ReadDamage : std::uint8_t { kNone, kChanged, kLost, kRepeated, kSwapped };
 /// kOdd: sends also fail, end twice, never or too late, are invoked twice, or have bad values.
 enum class SendsAre : bool { kAcknowledged, kOdd };
 
@@ -46,7 +46,7 @@ std::string all_events_in(const reports::EventLog& log) {
 /// Random batches of a real and a simulated producer, and all that subscribers make of them.
 class RandomBatches {
 public:
-    RandomBatches(std::uint64_t seed, SendsAs form, SendsAre sends, ReadHarm harm)
+    RandomBatches(std::uint64_t seed, SendsAs form, SendsAre sends, ReadDamage impact)
         : random_(seed), form_(form), is_odd_(sends == SendsAre::kOdd) {
         for (const char* name : kNames) trace_.add_process(name);
         checkers::RunConfig setup;
@@ -63,8 +63,8 @@ public:
         const auto file = sim::TraceFile::create(**folder / "trace", trace_);
 
         for (std::int64_t batches = 1 + below(8); batches > 0; --batches) write_batch();
-        read(kConsumer, ReadHarm::kNone);
-        read(kReader, harm);
+        read(kConsumer, ReadDamage::kNone);
+        read(kReader, impact);
         tell(kReader, model::FinalReadEnded{"orders-0", 0, std::ssize(written_)});
 
         reports::RunSummary summary;
@@ -164,67 +164,67 @@ private:
     }
 
     void invoke(std::int64_t first, sim::EventRun::Texts keys) {
-        model::SendInvoked fact{0, "orders", 0, std::nullopt, "", -1};
-        if (is_odd()) fact.partition.reset();
-        if (is_odd()) fact.transaction = 1;
-        fact.is_tombstone = is_odd();
+        model::SendInvoked event{0, "orders", 0, std::nullopt, "", -1};
+        if (is_odd()) event.partition.reset();
+        if (is_odd()) event.transaction = 1;
+        event.is_tombstone = is_odd();
         const bool has_keys = std::ranges::any_of(keys, [](auto& key) { return key.has_value(); });
-        tell_sends(fact, first, std::ssize(keys), has_keys ? keys : sim::EventRun::Texts(),
-                   [&](std::int64_t i) { fact.key = keys[static_cast<std::size_t>(i)]; });
+        tell_sends(event, first, std::ssize(keys), has_keys ? keys : sim::EventRun::Texts(),
+                   [&](std::int64_t i) { event.key = keys[static_cast<std::size_t>(i)]; });
     }
 
     void end_sends(std::int64_t first, std::int64_t count, std::int64_t base) {
-        model::SendEnded fact{0, "", model::SendOutcome::kOk, "orders-0", std::nullopt, ""};
+        model::SendEnded event{0, "", model::SendOutcome::kOk, "orders-0", std::nullopt, ""};
         if (is_odd() && !has_gap_) {  // Checkers rely on a failed send having been invoked.
-            fact.outcome = below(2) == 0 ? model::SendOutcome::kFail : model::SendOutcome::kInfo;
-            fact.error = "REQUEST_TIMED_OUT";
+            event.outcome = below(2) == 0 ? model::SendOutcome::kFail : model::SendOutcome::kInfo;
+            event.error = "REQUEST_TIMED_OUT";
         }
-        const bool has_offset = fact.error.empty() && !is_odd();
-        tell_sends(fact, first, count, {}, [&](std::int64_t i) {
-            if (has_offset) fact.offset = base + i;
+        const bool has_offset = event.error.empty() && !is_odd();
+        tell_sends(event, first, count, {}, [&](std::int64_t i) {
+            if (has_offset) event.offset = base + i;
         });
     }
 
-    /// `prepare(i)` sets the fields of the i-th fact, besides its number and value.
-    template <class Fact, class Prepare>
-    void tell_sends(Fact& fact, std::int64_t first, std::int64_t count, sim::EventRun::Texts keys,
-                    Prepare prepare) {
+    /// `prepare(i)` sets the fields of the i-th event, besides its number and value.
+    template <class Payload, class Prepare>
+    void tell_sends(Payload& event, std::int64_t first, std::int64_t count,
+                    sim::EventRun::Texts keys, Prepare prepare) {
         for (std::int64_t i = 0; i < count; ++i) {
             const std::string value = value_of(first + i);
-            fact.send = first + i;
-            fact.value = value;
+            event.send = first + i;
+            event.value = value;
             prepare(i);
             const std::vector<sim::Subject> about = {
-                {"send", trace_.intern(kNames[producer_]), fact.send, fact.send + 1}};
+                {"send", trace_.intern(kNames[producer_]), event.send, event.send + 1}};
             if (form_ == SendsAs::kRuns) {
-                return trace_.emit_run(now_, emitter(producer_), fact, {sim::Changed::kYes, about},
+                return trace_.emit_run(now_, emitter(producer_), event, {sim::Changed::kYes, about},
                                        count, keys);
             }
-            tell(producer_, fact, about);
+            tell(producer_, event, about);
         }
     }
 
-    void read(std::uint32_t reader, ReadHarm harm) {
+    void read(std::uint32_t reader, ReadDamage impact) {
         std::vector<Written> found = written_;
         // The first batch has two records or more, of one producer.
-        const auto at =
-            static_cast<std::size_t>(harm == ReadHarm::kSwapped ? 0 : below(std::ssize(found) - 1));
-        if (harm == ReadHarm::kChanged) found[at].value += "x";
-        if (harm == ReadHarm::kRepeated) found[at + 1] = found[at];
-        if (harm == ReadHarm::kSwapped) std::swap(found[at], found[at + 1]);
+        const auto at = static_cast<std::size_t>(
+            impact == ReadDamage::kSwapped ? 0 : below(std::ssize(found) - 1));
+        if (impact == ReadDamage::kChanged) found[at].value += "x";
+        if (impact == ReadDamage::kRepeated) found[at + 1] = found[at];
+        if (impact == ReadDamage::kSwapped) std::swap(found[at], found[at + 1]);
         tell(reader, model::ReaderAssigned{.partition = "orders-0", .from = 0});
         for (std::size_t i = 0; i < found.size(); ++i) {
             now_ = now_ + sim::Duration::milliseconds(below(2));
-            if (harm == ReadHarm::kLost && i == at) continue;
+            if (impact == ReadDamage::kLost && i == at) continue;
             tell(reader, model::RecordDelivered{"orders-0", static_cast<std::int64_t>(i),
                                                 found[i].key, found[i].value});
         }
     }
 
-    template <class Fact>
-    void tell(std::uint32_t process, const Fact& fact,
+    template <class Payload>
+    void tell(std::uint32_t process, const Payload& event,
               const std::vector<sim::Subject>& about = {}) {
-        trace_.emit(now_, emitter(process), fact, {sim::Changed::kYes, about});
+        trace_.emit(now_, emitter(process), event, {sim::Changed::kYes, about});
     }
     static sim::Emitter emitter(std::uint32_t process) {
         return {sim::ProcessId(process), sim::IncarnationId(1)};
@@ -242,20 +242,21 @@ private:
     sim::Instant now_ = sim::Instant::origin();
     std::uint32_t producer_ = 0;
     std::string prefix_;
-    bool has_gap_ = false;  // In the facts of the current batch.
+    bool has_gap_ = false;  // In the events of the current batch.
     std::int64_t next_[2] = {0, 90};
     std::vector<Written> written_;
 };
 
 RC_GTEST_PROP(EventRuns, give_the_verdict_outline_history_and_trace_of_their_single_events, ()) {
     const auto seed = *rc::gen::resize(100, rc::gen::arbitrary<std::uint64_t>());
-    const auto harm = *rc::gen::element(ReadHarm::kNone, ReadHarm::kChanged, ReadHarm::kLost,
-                                        ReadHarm::kRepeated, ReadHarm::kSwapped);
+    const auto impact =
+        *rc::gen::element(ReadDamage::kNone, ReadDamage::kChanged, ReadDamage::kLost,
+                          ReadDamage::kRepeated, ReadDamage::kSwapped);
     const auto sends = *rc::gen::element(SendsAre::kAcknowledged, SendsAre::kOdd, SendsAre::kOdd);
-    const RandomBatches singles(seed, SendsAs::kSingleEvents, sends, harm);
+    const RandomBatches singles(seed, SendsAs::kSingleEvents, sends, impact);
     const checkers::ScopedPacking packing(
         {.block_bits = *rc::gen::element(1u, 3u, 8u), .plain_blocks = 1});
-    const RandomBatches runs(seed, SendsAs::kRuns, sends, harm);
+    const RandomBatches runs(seed, SendsAs::kRuns, sends, impact);
 
     RC_ASSERT(runs.events == singles.events);
     RC_ASSERT(runs.of_file == singles.events);
@@ -267,8 +268,9 @@ RC_GTEST_PROP(EventRuns, give_the_verdict_outline_history_and_trace_of_their_sin
     constexpr Property kBrokenBy[] = {Property::kAckedSurvives, Property::kNoPhantom,
                                       Property::kAtLeastOnce, Property::kAtMostOnce,
                                       Property::kOrderProducer};
-    RC_ASSERT(runs.verdict.find(kBrokenBy[static_cast<int>(harm)])->status ==
-              (harm == ReadHarm::kNone ? checkers::Status::kHeld : checkers::Status::kViolated));
+    RC_ASSERT(
+        runs.verdict.find(kBrokenBy[static_cast<int>(impact)])->status ==
+        (impact == ReadDamage::kNone ? checkers::Status::kHeld : checkers::Status::kViolated));
 }
 
 }  // namespace

@@ -93,10 +93,10 @@ TEST(HistoryFile, of_a_pipeline_that_aborts_is_valid) {
     EXPECT_EQ(check(history_of(plan)).anomalies, std::vector<std::string>());
 }
 
-/// States facts by hand, as the users of clients would.
-class Facts {
+/// States events by hand, as the users of clients would.
+class Events {
 public:
-    explicit Facts(std::size_t sends_max = SIZE_MAX) : recorder_(trace_, sends_max) {
+    explicit Events(std::size_t sends_max = SIZE_MAX) : recorder_(trace_, sends_max) {
         for (const char* name : {"producer-1", "reader-1"}) trace_.add_process(name);
     }
 
@@ -132,11 +132,11 @@ public:
 private:
     static std::string value(std::int64_t number) { return fmt::format("producer-1/{}", number); }
 
-    template <class Fact>
-    void emit(std::uint32_t process, const Fact& fact) {
+    template <class Payload>
+    void emit(std::uint32_t process, const Payload& event) {
         now_ += 1_ms;
         trace_.emit(sim::Instant::at(now_),
-                    sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, fact,
+                    sim::Emitter{sim::ProcessId(process), sim::IncarnationId(1)}, event,
                     {.changed = sim::Changed::kYes});
     }
 
@@ -146,82 +146,82 @@ private:
 };
 
 TEST(HistoryFile, shows_a_lost_write) {
-    Facts facts;
-    for (const std::int64_t number : {0, 1}) facts.send(number);
-    for (const std::int64_t number : {0, 1}) facts.end(number, model::SendOutcome::kOk, number);
-    facts.assign();
-    facts.deliver(1, 1);
+    Events events;
+    for (const std::int64_t number : {0, 1}) events.send(number);
+    for (const std::int64_t number : {0, 1}) events.end(number, model::SendOutcome::kOk, number);
+    events.assign();
+    events.deliver(1, 1);
 
-    const Checked checked = check(facts.history());
+    const Checked checked = check(events.history());
     EXPECT_EQ(checked.validity, checkers::Validity::kInvalid);
     EXPECT_NE(std::ranges::find(checked.anomalies, "lost-write"), checked.anomalies.end());
 }
 
 TEST(HistoryFile, gives_each_send_in_flight_a_process_of_its_own) {
-    Facts facts;
-    facts.send(0);
-    facts.send(1);
-    facts.end(0, model::SendOutcome::kOk, 0);
-    facts.send(2);
+    Events events;
+    events.send(0);
+    events.send(1);
+    events.end(0, model::SendOutcome::kOk, 0);
+    events.send(2);
     const auto line = [](int index, int ms, int process, const char* type, const char* send) {
         return fmt::format(R"({{"index":{},"time":{}000000,"process":{},"type":"{}",)"
                            R"("f":"send","value":[["send","orders-0",{}]]}})"
                            "\n",
                            index, ms, process, type, send);
     };
-    EXPECT_EQ(facts.history(), line(0, 1, 0, "invoke", R"("producer-1/0")") +
-                                   line(1, 2, 1, "invoke", R"("producer-1/1")") +
-                                   line(2, 3, 0, "ok", R"([0,"producer-1/0"])") +
-                                   line(3, 4, 0, "invoke", R"("producer-1/2")"));
+    EXPECT_EQ(events.history(), line(0, 1, 0, "invoke", R"("producer-1/0")") +
+                                    line(1, 2, 1, "invoke", R"("producer-1/1")") +
+                                    line(2, 3, 0, "ok", R"([0,"producer-1/0"])") +
+                                    line(3, 4, 0, "invoke", R"("producer-1/2")"));
 }
 
 TEST(HistoryFile, of_many_sends_has_what_it_learned_after_their_lines_went_to_disk) {
-    Facts facts;
-    facts.send(0, std::nullopt);
+    Events events;
+    events.send(0, std::nullopt);
     for (std::int64_t number = 1; number < 30'000; ++number) {
-        facts.send(number);
-        facts.end(number, model::SendOutcome::kOk, number);
+        events.send(number);
+        events.end(number, model::SendOutcome::kOk, number);
     }
-    facts.assign();
-    for (std::int64_t number = 0; number < 30'000; ++number) facts.deliver(number, number);
-    const std::string history = facts.history();
+    events.assign();
+    for (std::int64_t number = 0; number < 30'000; ++number) events.deliver(number, number);
+    const std::string history = events.history();
     EXPECT_EQ(std::ranges::count(history, '\n'), 120'001);
     EXPECT_EQ(history.find("orders-?"), std::string::npos);
     EXPECT_EQ(check(history).anomalies, std::vector<std::string>{});
 }
 
 TEST(HistoryFile, is_not_whole_beyond_its_limit_of_sends) {
-    Facts facts(1);
-    facts.send(0);
-    EXPECT_TRUE(facts.is_whole());
-    facts.send(1);
-    EXPECT_FALSE(facts.is_whole());
+    Events events(1);
+    events.send(0);
+    EXPECT_TRUE(events.is_whole());
+    events.send(1);
+    EXPECT_FALSE(events.is_whole());
 }
 
 TEST(HistoryFile, learns_from_a_reader_where_a_resend_went) {
-    Facts facts;
-    facts.send(0);
-    facts.end(0, model::SendOutcome::kFail, std::nullopt);
-    facts.send(1, std::nullopt, 0);
-    facts.end(1, model::SendOutcome::kInfo, std::nullopt, "");
-    facts.assign();
-    facts.deliver(0, 1);
+    Events events;
+    events.send(0);
+    events.end(0, model::SendOutcome::kFail, std::nullopt);
+    events.send(1, std::nullopt, 0);
+    events.end(1, model::SendOutcome::kInfo, std::nullopt, "");
+    events.assign();
+    events.deliver(0, 1);
 
-    EXPECT_EQ(facts.history().find("orders-?"), std::string::npos);
+    EXPECT_EQ(events.history().find("orders-?"), std::string::npos);
 }
 
 TEST(HistoryFile, learns_from_a_reader_where_a_record_went_that_nobody_answered_for) {
-    Facts facts;
-    facts.send(0, std::nullopt);
-    facts.end(0, model::SendOutcome::kInfo, std::nullopt, "");
-    facts.send(1);
-    facts.end(1, model::SendOutcome::kFail, std::nullopt);
-    facts.assign();
-    facts.deliver(0, 0);
+    Events events;
+    events.send(0, std::nullopt);
+    events.end(0, model::SendOutcome::kInfo, std::nullopt, "");
+    events.send(1);
+    events.end(1, model::SendOutcome::kFail, std::nullopt);
+    events.assign();
+    events.deliver(0, 0);
 
-    EXPECT_EQ(check(facts.history()).anomalies, std::vector<std::string>{});
-    EXPECT_EQ(facts.history().find("orders-?"), std::string::npos);
-    EXPECT_NE(facts.history().find(R"([["poll",{"orders-0":[[0,"producer-1/0"]]}]])"),
+    EXPECT_EQ(check(events.history()).anomalies, std::vector<std::string>{});
+    EXPECT_EQ(events.history().find("orders-?"), std::string::npos);
+    EXPECT_NE(events.history().find(R"([["poll",{"orders-0":[[0,"producer-1/0"]]}]])"),
               std::string::npos);
 }
 

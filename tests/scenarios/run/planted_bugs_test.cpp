@@ -163,11 +163,11 @@ Plan plan_for(const Case& one, std::uint64_t seed, std::optional<PlantedBug> bug
 }
 
 /// The properties that are promised, and violated.
-std::string broken_promises(const checkers::Verdict& verdict) {
+std::string broken_guarantees(const checkers::Verdict& verdict) {
     std::string names;
     for (const auto& each : verdict.properties) {
-        const bool promised = each.promise == checkers::Promise::kPromised;
-        if (promised && each.status == Status::kViolated) {
+        const bool guaranteed = each.guaranteed == checkers::Guaranteed::kYes;
+        if (guaranteed && each.status == Status::kViolated) {
             names += " " + each.name + " (" + each.summary + ")";
         }
     }
@@ -177,7 +177,7 @@ std::string broken_promises(const checkers::Verdict& verdict) {
 bool breaks(const checkers::Verdict& verdict, Property property) {
     const auto* found = verdict.find(property);
     return found && found->status == Status::kViolated &&
-           found->promise == checkers::Promise::kPromised;
+           found->guaranteed == checkers::Guaranteed::kYes;
 }
 
 class PlantedBugsTest : public testing::TestWithParam<Case> {};
@@ -189,7 +189,7 @@ TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
     std::string broken;
     for (std::uint64_t seed = 1; seed <= seeds && (all || caught.empty()); ++seed) {
         const RunResult result = run(plan_for(GetParam(), seed, GetParam().bug));
-        broken = broken_promises(result.verdict);
+        broken = broken_guarantees(result.verdict);
         if (breaks(result.verdict, GetParam().property)) caught.push_back(seed);
     }
     if (!caught.empty()) RecordProperty("seeds", static_cast<int>(caught.front()));
@@ -202,7 +202,7 @@ TEST_P(PlantedBugsTest, the_same_plans_keep_their_promises_without_the_planted_b
     const auto seeds = GetParam().scenario.empty() ? kSeedsOfTheSound : kSeedsOfTheLibrary;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const RunResult result = run(plan_for(GetParam(), seed, std::nullopt));
-        EXPECT_EQ(broken_promises(result.verdict), "") << "seed " << seed;
+        EXPECT_EQ(broken_guarantees(result.verdict), "") << "seed " << seed;
         EXPECT_EQ(result.verdict.result, checkers::Result::kHeld) << "seed " << seed;
         ASSERT_TRUE(result.errors.empty()) << "seed " << seed << ": " << result.errors[0].what;
     }
@@ -233,7 +233,7 @@ TEST(ScenarioOfAFix, fails_with_the_planted_bug_that_removes_the_fix) {
         Plan plan = plan_of(scenario, scenario.seed);
         plan.cluster.bug = bug;
         const RunResult result = run(plan, {.stop_at_violation = true});
-        EXPECT_NE(broken_promises(result.verdict), "") << name;
+        EXPECT_NE(broken_guarantees(result.verdict), "") << name;
     }
 }
 

@@ -55,7 +55,7 @@ TEST(Run, holds_what_it_promises_when_nothing_goes_wrong) {
     EXPECT_EQ(result.verdict.result, checkers::Result::kHeld);
     const auto* survives = result.verdict.find("durability.acked-survives");
     ASSERT_TRUE(survives);
-    EXPECT_EQ(survives->promise, checkers::Promise::kPromised);
+    EXPECT_EQ(survives->guaranteed, checkers::Guaranteed::kYes);
     for (const checkers::PropertyVerdict& property : result.verdict.properties) {
         EXPECT_NE(property.status, checkers::Status::kViolated)
             << property.name << property.summary;

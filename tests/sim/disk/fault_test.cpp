@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/disk/facts.h"
+#include "sim/disk/events.h"
 #include "tests/sim/disk/disk_world.h"
 
 namespace assize::sim {

@@ -51,14 +51,14 @@ TEST(File, refuses_offsets_that_cannot_be) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
-        constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
+        constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
         Bytes one(1);
         EXPECT_EQ(file.pwrite(fiber, -1, one).error(), DiskError::kBadOffset);
         EXPECT_EQ(file.pread(fiber, -1, one).error(), DiskError::kBadOffset);
         EXPECT_EQ(file.truncate(fiber, -1).error(), DiskError::kBadOffset);
-        EXPECT_EQ(file.pwrite(fiber, kMost, one).error(), DiskError::kTooLarge);
+        EXPECT_EQ(file.pwrite(fiber, kMax, one).error(), DiskError::kTooLarge);
         EXPECT_EQ(file.pwrite(fiber, kFileBytesMax, one).error(), DiskError::kTooLarge);
-        EXPECT_EQ(file.truncate(fiber, kMost).error(), DiskError::kTooLarge);
+        EXPECT_EQ(file.truncate(fiber, kMax).error(), DiskError::kTooLarge);
         EXPECT_EQ(file.size().value(), 0);
     });
 }

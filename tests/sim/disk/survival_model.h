@@ -25,10 +25,10 @@ struct ModelLayer {
     Bytes bytes;
     std::set<std::size_t> dirty_pages = {};
     bool size_is_dirty = false;
-    std::size_t size_least = 0;
+    std::size_t min_size = 0;
 
     static ModelLayer clean(const Bytes& bytes) {
-        return {.bytes = bytes, .size_least = bytes.size()};
+        return {.bytes = bytes, .min_size = bytes.size()};
     }
     bool dirty() const { return size_is_dirty || !dirty_pages.empty(); }
 
@@ -51,7 +51,7 @@ struct ModelLayer {
             dirty_pages.insert(page);
         }
         bytes.resize(size);
-        size_least = std::min(size_least, size);
+        min_size = std::min(min_size, size);
     }
     /// The piece of a file that begins there, as long as it can be; zeros behind the end.
     static Bytes piece(const Bytes& bytes, std::size_t at, std::size_t length) {
@@ -61,7 +61,7 @@ struct ModelLayer {
     }
     /// Returns the durable content after all of this is written.
     Bytes written_over(Bytes durable) const {
-        if (size_least < durable.size()) durable.resize(size_least);
+        if (min_size < durable.size()) durable.resize(min_size);
         durable.resize(bytes.size());
         for (const std::size_t page : dirty_pages) {
             const std::size_t begin = page * kModelPage;
@@ -103,7 +103,7 @@ struct ModelFile {
         std::size_t least = durable.size();
         std::size_t most = durable.size();
         for (const ModelLayer* layer : layers()) {
-            least = std::min(least, layer->size_least);
+            least = std::min(least, layer->min_size);
             most = std::max(most, layer->bytes.size());
         }
         return least <= size && size <= most;
@@ -124,7 +124,7 @@ struct ModelFile {
         for (const ModelLayer* layer : layers()) {
             for (std::size_t i = candidates.size(); i > 0; --i) {
                 Bytes cut = candidates[i - 1];
-                cut.resize(std::min(cut.size(), layer->size_least));
+                cut.resize(std::min(cut.size(), layer->min_size));
                 candidates.push_back(cut);
             }
             if (layer->dirty_pages.contains(at / kModelPage)) candidates.push_back(layer->bytes);

@@ -13,8 +13,8 @@
 namespace assize::sim::kernel {
 namespace {
 
-Event event(std::uint64_t argument) {
-    return Event{[](void*, std::uint64_t) noexcept {}, nullptr, argument};
+ScheduledCall event(std::uint64_t argument) {
+    return ScheduledCall{[](void*, std::uint64_t) noexcept {}, nullptr, argument};
 }
 
 TEST(EventQueue, an_empty_queue_is_never_due) {

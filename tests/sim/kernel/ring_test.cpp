@@ -12,9 +12,9 @@ namespace assize::sim::kernel {
 namespace {
 
 // The values own memory, so that a sanitizer detects lost and doubly destroyed ones.
-RC_GTEST_PROP(Ring, behaves_as_a_deque, (std::uint64_t seed)) {
+RC_GTEST_PROP(RingBuffer, behaves_as_a_deque, (std::uint64_t seed)) {
     Random random(seed);
-    Ring<std::unique_ptr<int>> ring;
+    RingBuffer<std::unique_ptr<int>> ring;
     std::deque<int> expected;
     for (int step = 0; step < 500; ++step) {
         if (random.below(5) < 3) {

@@ -193,7 +193,7 @@ TEST(Connection, a_half_closed_connection_still_flows_the_other_way) {
     EXPECT_EQ(server, (Texts{"question", "<end>"}));
     EXPECT_EQ(client, (Texts{"answer", "<end>"}));
     EXPECT_EQ(sent_after, "closed");
-    EXPECT_EQ(world.facts.count("connection_closed"), 2u);
+    EXPECT_EQ(world.events.count("connection_closed"), 2u);
 }
 
 TEST(Connection, destroying_a_connection_closes_it_in_order) {
@@ -254,7 +254,7 @@ TEST(Connection, a_reset_reaches_the_other_side_after_what_was_sent) {
     });
     world.sim.run_for(1_s);
     EXPECT_EQ(server, (Texts{"last words", "<reset>"}));
-    EXPECT_EQ(world.facts.count("connection_reset"), 2u);
+    EXPECT_EQ(world.events.count("connection_reset"), 2u);
 }
 
 TEST(Connection, a_closed_or_moved_connection_says_so) {

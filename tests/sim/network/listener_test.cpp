@@ -25,7 +25,7 @@ TEST(Listener, a_port_is_taken_by_one_listener_of_a_host_at_a_time) {
     });
     world.sim.run_until_idle();
     EXPECT_EQ(results, (Texts{"none", "port_in_use", "none", "none", "none"}));
-    EXPECT_EQ(world.facts.count("listener_opened"), world.facts.count("listener_closed"));
+    EXPECT_EQ(world.events.count("listener_opened"), world.events.count("listener_closed"));
 }
 
 TEST(Listener, a_port_is_free_again_for_the_next_incarnation) {

@@ -37,7 +37,7 @@ TEST(NameService, an_old_address_is_used_until_the_cache_expires) {
         EXPECT_EQ(world.attempt(fiber), "timed_out");
         EXPECT_EQ(world.attempt(fiber), "refused");
     });
-    EXPECT_EQ(world.facts.count("old_address_used"), 1u);
+    EXPECT_EQ(world.events.count("old_address_used"), 1u);
 }
 
 TEST(NameService, a_restart_empties_the_cache) {
@@ -46,7 +46,7 @@ TEST(NameService, a_restart_empties_the_cache) {
     world.network.change_address(world.b.id());
     world.a.processes()[0]->start();
     world.sim.run_until_idle();
-    EXPECT_EQ(world.facts.count("connection_refused"), 2u);
+    EXPECT_EQ(world.events.count("connection_refused"), 2u);
 }
 
 TEST(NameService, a_failure_is_cached_for_ten_seconds_and_a_success_hides_a_failure) {
@@ -101,7 +101,7 @@ TEST(IdleTimeout, traffic_in_either_direction_keeps_a_connection_and_silence_los
     world.sim.run_for(100_s);
     EXPECT_EQ(world.by_client.texts, Texts{"one"});
     EXPECT_EQ(world.by_server.texts, Texts{"two"});
-    EXPECT_EQ(world.facts.count("forgotten_connection_used"), 2u);
+    EXPECT_EQ(world.events.count("forgotten_connection_used"), 2u);
 }
 
 }  // namespace

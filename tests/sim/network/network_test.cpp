@@ -22,7 +22,7 @@ TEST(Network, connecting_to_nobody_is_refused_after_a_round_trip) {
     world.sim.run_until_idle();
     EXPECT_EQ(result, "refused");
     EXPECT_EQ(took, 2_ms);
-    EXPECT_EQ(world.facts.count("connection_refused"), 1u);
+    EXPECT_EQ(world.events.count("connection_refused"), 1u);
 }
 
 TEST(Network, connecting_to_a_host_without_power_times_out) {
@@ -35,7 +35,7 @@ TEST(Network, connecting_to_a_host_without_power_times_out) {
     });
     world.sim.run_until_idle();
     EXPECT_EQ(result, "timed_out");
-    EXPECT_EQ(world.facts.count("connection_timed_out"), 1u);
+    EXPECT_EQ(world.events.count("connection_timed_out"), 1u);
 }
 
 TEST(Network, connecting_tries_again_until_the_host_is_there) {
@@ -189,7 +189,7 @@ TEST(Network, a_crashed_process_has_its_connections_closed_for_it) {
     server.crash();
     world.sim.run_for(100_ms);
     EXPECT_EQ(client, (Texts{"I was here", "<end>"}));
-    EXPECT_EQ(world.facts.count("listener_closed"), 1u);
+    EXPECT_EQ(world.events.count("listener_closed"), 1u);
 }
 
 TEST(Network, a_process_that_crashes_with_bytes_unread_resets) {
@@ -255,7 +255,7 @@ TEST(Network, a_peer_that_sends_to_a_host_without_power_gives_up_in_the_end) {
     world.sim.run_for(100_s);
     EXPECT_EQ(client, (Texts{"none", "<timed_out>", "timed_out"}));
     EXPECT_EQ(noticed, 31'001_ms);
-    EXPECT_EQ(world.facts.count("connection_timed_out"), 1u);
+    EXPECT_EQ(world.events.count("connection_timed_out"), 1u);
 }
 
 TEST(Network, a_host_with_power_again_answers_that_it_knows_no_such_connection) {
@@ -331,7 +331,7 @@ TEST(Network, a_process_that_dies_while_connecting_leaves_nothing_behind) {
     client.crash();
     world.sim.run_for(10_s);
     EXPECT_EQ(accepted, 0);
-    EXPECT_EQ(world.facts.count("connection_opened"), 0u);
+    EXPECT_EQ(world.events.count("connection_opened"), 0u);
 }
 
 TEST(Network, only_connections_and_not_their_frames_are_facts) {
@@ -344,9 +344,9 @@ TEST(Network, only_connections_and_not_their_frames_are_facts) {
         for (int i = 0; i < 10; ++i) connection.send(fiber, bytes_of("x"));
     });
     world.sim.run_for(1_s);
-    EXPECT_EQ(world.facts.names, (Texts{"process_started", "process_started", "listener_opened",
-                                        "connection_opened", "connection_closed", "process_died",
-                                        "connection_accepted", "connection_closed"}));
+    EXPECT_EQ(world.events.names, (Texts{"process_started", "process_started", "listener_opened",
+                                         "connection_opened", "connection_closed", "process_died",
+                                         "connection_accepted", "connection_closed"}));
 }
 
 TEST(NetworkDeathTest, impossible_links_and_hosts_stop_the_program) {

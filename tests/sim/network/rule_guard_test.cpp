@@ -23,16 +23,16 @@ TEST(RuleGuard, removes_its_rule_once) {
         moved.remove();
         moved = world.network.install(any_rule());
     }
-    EXPECT_EQ(world.facts.names,
+    EXPECT_EQ(world.events.names,
               (Texts{"rule_installed", "rule_removed", "rule_installed", "rule_removed"}));
 }
 
 TEST(RuleGuard, can_leave_its_rule_in_place) {
     World world;
     const RuleId id = world.network.install(any_rule()).keep();
-    EXPECT_EQ(world.facts.names, (Texts{"rule_installed"}));
+    EXPECT_EQ(world.events.names, (Texts{"rule_installed"}));
     EXPECT_TRUE(world.network.remove(id));
-    EXPECT_EQ(world.facts.names, (Texts{"rule_installed", "rule_removed"}));
+    EXPECT_EQ(world.events.names, (Texts{"rule_installed", "rule_removed"}));
 }
 
 TEST(RuleGuard, goes_with_the_fiber_that_holds_it) {
@@ -44,7 +44,7 @@ TEST(RuleGuard, goes_with_the_fiber_that_holds_it) {
     world.sim.run_for(1_ms);
     process.crash();
     world.sim.run_for(1_ms);
-    EXPECT_EQ(world.facts.count("rule_removed"), 1u);
+    EXPECT_EQ(world.events.count("rule_removed"), 1u);
 }
 
 }  // namespace

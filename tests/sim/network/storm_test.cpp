@@ -75,7 +75,7 @@ RC_GTEST_PROP(Storm, what_nobody_broke_arrives_in_the_end, (std::uint64_t seed))
 
 struct Outcome {
     std::uint64_t hash;
-    std::uint64_t facts;
+    std::uint64_t emitted;
     std::uint64_t events;
     std::map<Storm::Stream, Bytes> received;
 

@@ -24,8 +24,8 @@ std::string error_of(const Result<T, NetworkError>& result) {
     return result ? "none" : std::string(to_string(result.error()));
 }
 
-/// The names of all facts about the network, in order.
-class NetworkFactNames final : public TraceSubscriber {
+/// The names of all events about the network, in order.
+class NetworkEventNames final : public TraceSubscriber {
 public:
     void on_event(const Event& event) override { names.emplace_back(event.kind.name); }
 
@@ -42,9 +42,9 @@ inline LinkProfile millisecond_link() {
 
 constexpr Port kPort(9092);
 
-/// Three hosts with a latency of a millisecond, and the emitted facts.
+/// Three hosts with a latency of a millisecond, and the emitted events.
 struct World {
-    NetworkFactNames facts;  // Outlives the trace.
+    NetworkEventNames events;  // Outlives the trace.
     Simulation sim;
     Host& a = sim.add_host({.name = "a"});
     Host& b = sim.add_host({.name = "b"});
@@ -52,7 +52,7 @@ struct World {
     Network& network = sim.network();
 
     explicit World(LinkProfile link = millisecond_link()) : sim({.seed = 1, .link = link}) {
-        sim.trace().subscribe(facts);
+        sim.trace().subscribe(events);
     }
 
     Address on(Host& host) const { return {host.id(), kPort}; }

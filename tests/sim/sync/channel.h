@@ -116,7 +116,7 @@ private:
         return value;
     }
 
-    [[no_unique_address]] kernel::Ring<T> ring_;  // Its padding holds the next two fields.
+    [[no_unique_address]] kernel::RingBuffer<T> ring_;  // Its padding holds the next two fields.
     bool closed_ = false;
     const std::uint32_t capacity_;
     kernel::WaitQueue senders_;

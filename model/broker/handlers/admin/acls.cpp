@@ -39,15 +39,15 @@ bool is_known(const wire::DeleteAclsRequest& request) {
     });
 }
 
-template <class Request, class Answer>
+template <class Request, class Response>
 rpc::HandlerResult handle_acls(const BrokerServices& broker, const rpc::RequestContext& context,
-                               wire::Reader& body, Answer answer) {
+                               wire::Reader& body, Response respond) {
     const auto request = read_request<Request>(context, body);
     if (!request) return rpc::HandlerResult::close(request.error());
-    if (!is_known(*request)) return rpc::HandlerResult::close(RefusalReason::kBadBody);
-    if (broker.authorizer) return rpc::HandlerResult::with(context, answer(*request));
+    if (!is_known(*request)) return rpc::HandlerResult::close(RejectionReason::kBadBody);
+    if (broker.authorizer) return rpc::HandlerResult::with(context, respond(*request));
     return rpc::HandlerResult::with(context,
-                                    metadata::refused(*request, metadata::no_authorizer()));
+                                    metadata::rejected(*request, metadata::no_authorizer()));
 }
 
 }  // namespace
@@ -58,7 +58,7 @@ rpc::HandlerResult on_describe_acls(sim::Fiber&, BrokerServices& broker,
     return handle_acls<Request>(broker, context, body, [&](const Request& request) {
         const wire::ErrorCode denial =
             denial_of_request(broker.rights(context), *needs_of(Request::kApiKey), request);
-        if (denial != wire::ErrorCode::kNone) return metadata::refused(request, {denial});
+        if (denial != wire::ErrorCode::kNone) return metadata::rejected(request, {denial});
         return metadata::describe_acls(*broker.image().acls, request);
     });
 }

@@ -210,12 +210,12 @@ typename Request::Response check_and_alter(sim::Fiber& fiber, BrokerServices& br
             const bool applies = outcomes[i]->code == ErrorCode::kNone && !request.validate_only;
             if (applies) alter_loggers(broker.loggers, request.resources[i]);
         }
-        auto& answer = response.responses.emplace_back();
-        answer.error_code = outcomes[i]->code;
-        answer.error_message = std::nullopt;
-        if (!outcomes[i]->message.empty()) answer.error_message = outcomes[i]->message;
-        answer.resource_type = request.resources[i].resource_type;
-        answer.resource_name = request.resources[i].resource_name;
+        auto& reply = response.responses.emplace_back();
+        reply.error_code = outcomes[i]->code;
+        reply.error_message = std::nullopt;
+        if (!outcomes[i]->message.empty()) reply.error_message = outcomes[i]->message;
+        reply.resource_type = request.resources[i].resource_type;
+        reply.resource_name = request.resources[i].resource_name;
     }
     return response;
 }

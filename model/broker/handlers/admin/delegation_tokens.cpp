@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::string_view kUserType = "User";
 
-wire::ErrorCode refusal_of_tokens(const rpc::RequestContext& context) {
+wire::ErrorCode rejection_of_tokens(const rpc::RequestContext& context) {
     return context.principal == security::Principal()
                ? wire::ErrorCode::kDelegationTokenRequestNotAllowed
                : wire::ErrorCode::kDelegationTokenAuthDisabled;
@@ -26,7 +26,7 @@ std::int64_t no_timestamp(wire::ErrorCode error) {
 wire::CreateDelegationTokenResponse on_create_delegation_token(
     sim::Fiber&, BrokerServices& broker, const rpc::RequestContext& context,
     const wire::CreateDelegationTokenRequest& request) {
-    wire::CreateDelegationTokenResponse response{.error_code = refusal_of_tokens(context)};
+    wire::CreateDelegationTokenResponse response{.error_code = rejection_of_tokens(context)};
     const bool has_owner = !request.owner_principal_name.value_or("").empty();
     response.principal_type = has_owner ? request.owner_principal_type.value_or("") : kUserType;
     response.principal_name = has_owner ? *request.owner_principal_name : context.principal.name;
@@ -48,7 +48,7 @@ wire::RenewDelegationTokenResponse on_renew_delegation_token(
     sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
     const wire::RenewDelegationTokenRequest&) {
     wire::RenewDelegationTokenResponse response;
-    response.error_code = refusal_of_tokens(context);
+    response.error_code = rejection_of_tokens(context);
     response.expiry_timestamp_ms = no_timestamp(response.error_code);
     return response;
 }
@@ -57,7 +57,7 @@ wire::ExpireDelegationTokenResponse on_expire_delegation_token(
     sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
     const wire::ExpireDelegationTokenRequest&) {
     wire::ExpireDelegationTokenResponse response;
-    response.error_code = refusal_of_tokens(context);
+    response.error_code = rejection_of_tokens(context);
     response.expiry_timestamp_ms = no_timestamp(response.error_code);
     return response;
 }
@@ -65,7 +65,7 @@ wire::ExpireDelegationTokenResponse on_expire_delegation_token(
 wire::DescribeDelegationTokenResponse on_describe_delegation_token(
     sim::Fiber&, BrokerServices&, const rpc::RequestContext& context,
     const wire::DescribeDelegationTokenRequest&) {
-    return {.error_code = refusal_of_tokens(context)};
+    return {.error_code = rejection_of_tokens(context)};
 }
 
 }  // namespace assize::model::broker

@@ -44,11 +44,11 @@ wire::DeleteRecordsResponse on_delete_records(sim::Fiber& fiber, BrokerServices&
     for (std::size_t index = 0; index < deletions.size(); ++index) {
         const TopicPartition& partition = deletions[index].partition;
         auto& topic = wire::topic_in(response.topics, partition.topic, &Topic::name);
-        auto& answer = topic.partitions.emplace_back();
-        answer.partition_index = partition.partition;
+        auto& reply = topic.partitions.emplace_back();
+        reply.partition_index = partition.partition;
         const auto& [error, low_watermark] = results[index];
-        answer.low_watermark = low_watermark ? low_watermark->value() : -1;
-        answer.error_code = error;
+        reply.low_watermark = low_watermark ? low_watermark->value() : -1;
+        reply.error_code = error;
     }
     return response;
 }

@@ -26,7 +26,7 @@ using config::DescribedKey;
 using metadata::ConfigResourceType;
 using Result = wire::DescribeConfigsResponse::Result;
 
-void refuse(Result& result, wire::ErrorCode error, std::string_view message) {
+void reject(Result& result, wire::ErrorCode error, std::string_view message) {
     result.error_code = error;
     result.error_message.emplace(message);
 }
@@ -69,10 +69,11 @@ Result::Config described(const DescribedKey& key, const wire::DescribeConfigsReq
     entry.is_default = key.source == config::Source::kDefault;
     entry.config_source = static_cast<std::int8_t>(key.source);
     entry.is_sensitive = key.is_sensitive();
-    entry.config_type = key.facts ? static_cast<std::int8_t>(key.facts->type) : std::int8_t{0};
+    entry.config_type =
+        key.definition ? static_cast<std::int8_t>(key.definition->type) : std::int8_t{0};
     entry.documentation = std::nullopt;
-    if (request.include_documentation && key.facts) {
-        entry.documentation.emplace(key.facts->documentation);
+    if (request.include_documentation && key.definition) {
+        entry.documentation.emplace(key.definition->documentation);
     }
     if (!request.include_synonyms) return entry;
     for (const DescribedKey::Synonym& each : key.synonyms) {
@@ -101,7 +102,7 @@ public:
             case ConfigResourceType::kClientMetrics:
             case ConfigResourceType::kGroup: return write_named(type);
         }
-        refuse(result_, wire::ErrorCode::kInvalidRequest, "Unsupported resource type");
+        reject(result_, wire::ErrorCode::kInvalidRequest, "Unsupported resource type");
     }
 
 private:
@@ -116,11 +117,11 @@ private:
     void write_topic() {
         const std::string& name = asked_.resource_name;
         if (!metadata::is_valid_topic_name(name)) {
-            return refuse(result_, wire::ErrorCode::kInvalidTopicException,
+            return reject(result_, wire::ErrorCode::kInvalidTopicException,
                           "No topic has such a name.");
         }
         if (!image_.topics.find(name)) {
-            return refuse(result_, wire::ErrorCode::kUnknownTopicOrPartition,
+            return reject(result_, wire::ErrorCode::kUnknownTopicOrPartition,
                           "There is no such topic.");
         }
         add(describe_topic(image_.configs_of({ConfigResourceType::kTopic, name}),
@@ -133,14 +134,14 @@ private:
                 config::describe_all_brokers(broker_settings(image_, broker_.config).of_all));
         }
         if (auto error = check_is_self(broker_, asked_.resource_name)) {
-            return refuse(result_, wire::ErrorCode::kInvalidRequest, *error);
+            return reject(result_, wire::ErrorCode::kInvalidRequest, *error);
         }
         add(describe_broker(broker_settings(image_, broker_.config)));
     }
 
     void write_loggers() {
         if (auto error = check_is_self(broker_, asked_.resource_name)) {
-            return refuse(result_, wire::ErrorCode::kInvalidRequest, *error);
+            return reject(result_, wire::ErrorCode::kInvalidRequest, *error);
         }
         for (const std::string& name : Loggers::names()) {
             if (!is_asked_for(asked_, name)) continue;
@@ -155,7 +156,7 @@ private:
     void write_named(ConfigResourceType type) {
         const std::string& name = asked_.resource_name;
         if (name.empty()) {
-            return refuse(result_, wire::ErrorCode::kInvalidRequest, "The name must not be empty");
+            return reject(result_, wire::ErrorCode::kInvalidRequest, "The name must not be empty");
         }
         const config::Settings& own = image_.configs_of({type, name});
         add(type == ConfigResourceType::kGroup

@@ -41,7 +41,7 @@ ErrorCode check(const Request& request, const std::set<std::string>& names) {
     return names.contains("") ? ErrorCode::kUnknownServerError : ErrorCode::kNone;
 }
 
-Response refuse(const Request& request, ErrorCode error) {
+Response reject(const Request& request, ErrorCode error) {
     Response response;
     for (const auto& asked : request.topics) {
         auto& topic = response.topics.emplace_back();
@@ -98,15 +98,15 @@ wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
     const metadata::MetadataImage& image = broker.image();
     std::set<std::string> names = topics_from(image, request);
     const ErrorCode error = check(request, names);
-    if (error != ErrorCode::kNone) return refuse(request, error);
+    if (error != ErrorCode::kNone) return reject(request, error);
 
     // Topics without the right are removed first, so that the cursor never names one.
     const Rights rights = broker.rights(context);
-    std::vector<Response::Topic> refused;
+    std::vector<Response::Topic> rejected;
     std::erase_if(names, [&](const std::string& name) {
         if (request.topics.empty()) return !rights.may_list(ResourceType::kTopic, name);
         if (rights.allows(AclOperation::kDescribe, ResourceType::kTopic, name)) return false;
-        refused.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed, .name = name});
+        rejected.push_back({.error_code = ErrorCode::kTopicAuthorizationFailed, .name = name});
         return true;
     });
 
@@ -138,7 +138,7 @@ wire::DescribeTopicPartitionsResponse on_describe_topic_partitions(
         topic.topic_authorized_operations =
             rights.authorized_operations(ResourceType::kTopic, *topic.name);
     }
-    response.topics.insert(response.topics.end(), refused.begin(), refused.end());
+    response.topics.insert(response.topics.end(), rejected.begin(), rejected.end());
     return response;
 }
 

@@ -47,8 +47,8 @@ Coordinator no_coordinator(const std::string& key, ErrorCode error) {
             .error_message = ""};
 }
 
-ErrorCode refusal_of_key(const Rights& rights, KeyType type, const std::string& key,
-                         std::int16_t version) {
+ErrorCode rejection_of_key(const Rights& rights, KeyType type, const std::string& key,
+                           std::int16_t version) {
     if (type == KeyType::kGroup || type == KeyType::kTransaction) {
         return denial_of(
             rights, AclOperation::kDescribe,
@@ -62,9 +62,9 @@ ErrorCode refusal_of_key(const Rights& rights, KeyType type, const std::string& 
 Coordinator find_coordinator(sim::Fiber& fiber, BrokerServices& broker,
                              const rpc::RequestContext& context, std::int8_t key_type,
                              const std::string& key) {
-    const ErrorCode refusal =
-        refusal_of_key(broker.rights(context), KeyType(key_type), key, context.header.api_version);
-    if (refusal != ErrorCode::kNone) return no_coordinator(key, refusal);
+    const ErrorCode rejection = rejection_of_key(broker.rights(context), KeyType(key_type), key,
+                                                 context.header.api_version);
+    if (rejection != ErrorCode::kNone) return no_coordinator(key, rejection);
     const std::string_view listener = context.listener;
     const bool is_group = KeyType(key_type) == KeyType::kGroup;
     const std::string topic(is_group ? metadata::kOffsetsTopic : metadata::kTransactionsTopic);

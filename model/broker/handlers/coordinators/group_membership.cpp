@@ -20,8 +20,8 @@ constexpr std::int16_t kLeaveWithSeveralMembers = 3;
 /// machine.
 constexpr const char* kClientHost = "/127.0.0.1";
 
-ErrorCode refusal_of_join(const config::BrokerConfig& config,
-                          const wire::JoinGroupRequest& request) {
+ErrorCode rejection_of_join(const config::BrokerConfig& config,
+                            const wire::JoinGroupRequest& request) {
     if (request.group_id.empty()) return ErrorCode::kInvalidGroupId;
     const auto session_timeout = sim::Duration::milliseconds(request.session_timeout_ms);
     const bool is_in_range = config.group_min_session_timeout <= session_timeout &&
@@ -41,13 +41,13 @@ wire::JoinGroupResponse on_join_group(sim::Fiber& fiber, BrokerServices& broker,
                                       const rpc::RequestContext& context,
                                       const wire::JoinGroupRequest& request) {
     const std::int16_t version = context.header.api_version;
-    const ErrorCode refusal = refusal_of_join(broker.config, request);
+    const ErrorCode rejection = rejection_of_join(broker.config, request);
     wire::JoinGroupResponse response;
     if (!broker.rights(context).allows(AclOperation::kRead, ResourceType::kGroup,
                                        request.group_id)) {
         response = group::join_error(ErrorCode::kGroupAuthorizationFailed, "");
-    } else if (refusal != ErrorCode::kNone) {
-        response = group::join_error(refusal, request.member_id);
+    } else if (rejection != ErrorCode::kNone) {
+        response = group::join_error(rejection, request.member_id);
     } else {
         response = broker.groups.join(fiber, request, origin_of(context));
     }

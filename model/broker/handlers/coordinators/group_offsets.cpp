@@ -39,21 +39,21 @@ void merge_topic(Topic topic, std::vector<Topic>& topics) {
     }
 }
 
-/// Moves all partitions of `topic` to `answers` if `of_topic` is an error, else the missing ones.
-/// `refused` is the empty result for the topic.
-template <class Topic, class Answer>
-void move_refused(const metadata::TopicImage* known, ErrorCode of_topic, Topic& topic,
-                  Answer refused, std::vector<Answer>& answers) {
+/// Moves all partitions of `topic` to `responses` if `of_topic` is an error, else the missing ones.
+/// `rejected` is the empty result for the topic.
+template <class Topic, class Response>
+void move_rejected(const metadata::TopicImage* known, ErrorCode of_topic, Topic& topic,
+                   Response rejected, std::vector<Response>& responses) {
     const bool is_allowed = of_topic == ErrorCode::kNone;
     std::erase_if(topic.partitions, [&](const auto& partition) {
         if (is_allowed && known && known->partition(partition.partition_index)) return false;
-        refused.partitions.push_back(
+        rejected.partitions.push_back(
             {.partition_index = partition.partition_index,
              .error_code = is_allowed ? ErrorCode::kUnknownTopicOrPartition : of_topic});
         return true;
     });
-    if (!is_allowed || !known || !refused.partitions.empty()) {
-        merge_topic(std::move(refused), answers);
+    if (!is_allowed || !known || !rejected.partitions.empty()) {
+        merge_topic(std::move(rejected), responses);
     }
 }
 
@@ -74,7 +74,7 @@ namespace {
 /// Removes the partitions that are missing or may not be read from a commit, and returns the
 /// response for them. The remaining topics have both name and id, in every version of the request.
 template <class Request>
-typename Request::Response refuse_partitions(const metadata::MetadataImage& image,
+typename Request::Response reject_partitions(const metadata::MetadataImage& image,
                                              const Rights& rights, Request& request, bool has_ids) {
     typename Request::Response response;
     auto asked = std::exchange(request.topics, {});
@@ -85,12 +85,12 @@ typename Request::Response refuse_partitions(const metadata::MetadataImage& imag
             topic.name = known->name;
             topic.topic_id = known->id;
         }
-        typename Request::Response::Topic refused{.name = topic.name, .topic_id = topic.topic_id};
-        move_refused(known,
-                     !known && has_ids
-                         ? ErrorCode::kUnknownTopicId
-                         : denial_of(rights, AclOperation::kRead, ResourceType::kTopic, topic.name),
-                     topic, std::move(refused), response.topics);
+        typename Request::Response::Topic rejected{.name = topic.name, .topic_id = topic.topic_id};
+        move_rejected(known,
+                      !known && has_ids ? ErrorCode::kUnknownTopicId
+                                        : denial_of(rights, AclOperation::kRead,
+                                                    ResourceType::kTopic, topic.name),
+                      topic, std::move(rejected), response.topics);
         if (!topic.partitions.empty()) request.topics.push_back(std::move(topic));
     }
     return response;
@@ -103,7 +103,7 @@ wire::OffsetCommitResponse on_offset_commit(sim::Fiber& fiber, BrokerServices& b
                                             const wire::OffsetCommitRequest& request) {
     const std::int16_t version = context.header.api_version;
     wire::OffsetCommitRequest known = request;
-    auto response = refuse_partitions(broker.image(), broker.rights(context), known,
+    auto response = reject_partitions(broker.image(), broker.rights(context), known,
                                       version >= kOffsetsWithTopicIds);
     if (known.topics.empty()) return response;
     merge_topics(broker.groups.commit(fiber, known, version).topics, response.topics);
@@ -115,7 +115,7 @@ wire::TxnOffsetCommitResponse on_txn_offset_commit(sim::Fiber& fiber, BrokerServ
                                                    const wire::TxnOffsetCommitRequest& request) {
     const std::int16_t version = context.header.api_version;
     wire::TxnOffsetCommitRequest known = request;
-    auto response = refuse_partitions(broker.image(), broker.rights(context), known,
+    auto response = reject_partitions(broker.image(), broker.rights(context), known,
                                       version >= kTxnOffsetsWithTopicIds);
     if (known.topics.empty()) return response;
     auto committed = broker.groups.commit_in_transaction(fiber, known, version);
@@ -137,30 +137,30 @@ wire::TxnOffsetCommitResponse on_txn_offset_commit(sim::Fiber& fiber, BrokerServ
 namespace {
 
 FetchedGroup::Topic without_offsets(const GroupToFetch::Topic& topic, ErrorCode error) {
-    FetchedGroup::Topic answer{.name = topic.name, .topic_id = topic.topic_id};
+    FetchedGroup::Topic response{.name = topic.name, .topic_id = topic.topic_id};
     for (const std::int32_t partition : topic.partition_indexes) {
-        answer.partitions.push_back(
+        response.partitions.push_back(
             {.partition_index = partition, .committed_offset = -1, .error_code = error});
     }
-    return answer;
+    return response;
 }
 
 /// Removes the topics that have an unknown id or may not be described, and returns their results.
 /// Sets the names of the others.
-std::vector<FetchedGroup::Topic> refuse_topics(const metadata::MetadataImage& image,
+std::vector<FetchedGroup::Topic> reject_topics(const metadata::MetadataImage& image,
                                                const Rights& rights, GroupToFetch& group,
                                                bool has_ids) {
-    std::vector<FetchedGroup::Topic> refused;
+    std::vector<FetchedGroup::Topic> rejected;
     std::erase_if(*group.topics, [&](GroupToFetch::Topic& topic) {
         const metadata::TopicImage* known = has_ids ? image.topics.find(topic.topic_id) : nullptr;
         if (known) topic.name = known->name;
         const ErrorCode error = has_ids && !known ? ErrorCode::kUnknownTopicId
                                                   : denial_of(rights, AclOperation::kDescribe,
                                                               ResourceType::kTopic, topic.name);
-        if (error != ErrorCode::kNone) refused.push_back(without_offsets(topic, error));
+        if (error != ErrorCode::kNone) rejected.push_back(without_offsets(topic, error));
         return error != ErrorCode::kNone;
     });
-    return refused;
+    return rejected;
 }
 
 FetchedGroup denied_group(const GroupToFetch& group, std::int16_t version) {
@@ -177,9 +177,9 @@ FetchedGroup fetch_group(sim::Fiber& fiber, BrokerServices& broker, const Rights
     if (!rights.allows(AclOperation::kDescribe, ResourceType::kGroup, group.group_id)) {
         return denied_group(group, version);
     }
-    std::vector<FetchedGroup::Topic> refused;
+    std::vector<FetchedGroup::Topic> rejected;
     const bool has_ids = version >= kOffsetsWithTopicIds;
-    if (group.topics) refused = refuse_topics(broker.image(), rights, group, has_ids);
+    if (group.topics) rejected = reject_topics(broker.image(), rights, group, has_ids);
     using group::RequireStable;
     FetchedGroup fetched = broker.groups.fetch(
         fiber, group, require_stable ? RequireStable::kYes : RequireStable::kNo);
@@ -195,7 +195,7 @@ FetchedGroup fetch_group(sim::Fiber& fiber, BrokerServices& broker, const Rights
             if (known) topic.topic_id = known->id;
         }
     }
-    std::ranges::move(refused, std::back_inserter(fetched.topics));
+    std::ranges::move(rejected, std::back_inserter(fetched.topics));
     return fetched;
 }
 
@@ -232,10 +232,10 @@ wire::OffsetFetchResponse on_offset_fetch(sim::Fiber& fiber, BrokerServices& bro
         fetch_group(fiber, broker, rights, only_group(request), request.require_stable, version);
     response.error_code = fetched.error_code;
     for (auto& topic : fetched.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.name = std::move(topic.name);
+        auto& responses = response.topics.emplace_back();
+        responses.name = std::move(topic.name);
         for (auto& partition : topic.partitions) {
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = partition.partition_index,
                  .committed_offset = partition.committed_offset,
                  .committed_leader_epoch = partition.committed_leader_epoch,
@@ -259,11 +259,11 @@ wire::OffsetDeleteResponse on_offset_delete(sim::Fiber& fiber, BrokerServices& b
     wire::OffsetDeleteRequest known = request;
     for (auto& topic : known.topics) {
         const metadata::TopicImage* image = broker.image().topics.find(topic.name);
-        wire::OffsetDeleteResponse::Topic refused{.name = topic.name};
-        move_refused(image,
-                     denial_of(broker.rights(context), AclOperation::kRead, ResourceType::kTopic,
-                               topic.name),
-                     topic, std::move(refused), response.topics);
+        wire::OffsetDeleteResponse::Topic rejected{.name = topic.name};
+        move_rejected(image,
+                      denial_of(broker.rights(context), AclOperation::kRead, ResourceType::kTopic,
+                                topic.name),
+                      topic, std::move(rejected), response.topics);
     }
     std::erase_if(known.topics, [](const auto& topic) { return topic.partitions.empty(); });
     wire::OffsetDeleteResponse deleted = broker.groups.delete_offsets(fiber, known);

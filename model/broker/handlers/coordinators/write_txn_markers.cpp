@@ -33,10 +33,10 @@ wire::WriteTxnMarkersResponse prepare(const wire::WriteTxnMarkersRequest& reques
                                       ErrorCode error) {
     wire::WriteTxnMarkersResponse response;
     for (const Marker& marker : request.markers) {
-        auto& answers = response.markers.emplace_back();
-        answers.producer_id = marker.producer_id;
+        auto& responses = response.markers.emplace_back();
+        responses.producer_id = marker.producer_id;
         for (const auto& topic : marker.topics) {
-            auto& marked = answers.topics.emplace_back();
+            auto& marked = responses.topics.emplace_back();
             marked.name = topic.name;
             for (const std::int32_t index : topic.partition_indexes) {
                 marked.partitions.push_back({.partition_index = index, .error_code = error});
@@ -60,7 +60,7 @@ wire::WriteTxnMarkersResponse on_write_txn_markers(sim::Fiber& fiber, BrokerServ
     }
     wire::WriteTxnMarkersResponse response = prepare(request, ErrorCode::kUnknownTopicOrPartition);
     std::vector<replication::PartitionAppend> appends;
-    std::vector<MarkedPartition*> answers;  // answers[i] belongs to appends[i].
+    std::vector<MarkedPartition*> responses;  // answers[i] belongs to appends[i].
     sim::TaskGroup offsets(fiber);
     const std::int64_t now_ms = fiber.wall_time().since_origin() / sim::Duration::milliseconds(1);
     for (std::size_t i = 0; i < request.markers.size(); ++i) {
@@ -75,7 +75,7 @@ wire::WriteTxnMarkersResponse on_write_txn_markers(sim::Fiber& fiber, BrokerServ
                                        .partition = partition.partition_index,
                                        .records = batch,
                                        .terms = {.transaction_version = version}});
-                    answers.push_back(&partition);
+                    responses.push_back(&partition);
                     continue;
                 }
                 // The group coordinator applies the marker to their offsets.
@@ -87,10 +87,10 @@ wire::WriteTxnMarkersResponse on_write_txn_markers(sim::Fiber& fiber, BrokerServ
         }
     }
     const auto results = broker.replicas.append(fiber, appends,
-                                                {.acks = replication::Acks::kAll,
+                                                {.acks = replication::RequiredAcks::kAll,
                                                  .deadline = fiber.after(kMarkerTimeout),
                                                  .origin = log::AppendOrigin::kCoordinator});
-    for (std::size_t i = 0; i < results.size(); ++i) answers[i]->error_code = results[i].error;
+    for (std::size_t i = 0; i < results.size(); ++i) responses[i]->error_code = results[i].error;
     offsets.wait(fiber);
     return response;
 }

@@ -30,7 +30,7 @@ RequestTable<BrokerServices> zookeeper_offset_requests();
 /// Returns the rows of APIs that Kafka 3.9 lists, but refuses with ZooKeeper: those of KIP-848,
 /// Envelope, and UpdateFeatures, since there are no features.
 /// Departs: AlterClientQuotas and AlterUserScramCredentials get UNSUPPORTED_VERSION, too.
-RequestTable<BrokerServices> zookeeper_refused_requests();
+RequestTable<BrokerServices> zookeeper_rejected_requests();
 
 /// Creates a topic that a client or a coordinator needs, at any broker. Returns its error in a
 /// response to Metadata: kLeaderNotAvailable if it exists now.

@@ -21,22 +21,22 @@ using metadata::Decision;
 using wire::ErrorCode;
 
 auto zookeeper_failure(const znodes::Reply& reply) {
-    return metadata::refuse(ErrorCode::kUnknownServerError,
+    return metadata::reject(ErrorCode::kUnknownServerError,
                             fmt::format("ZooKeeper: {}", to_string(reply.error)));
 }
 
 auto topic_exists(std::string_view topic) {
-    return metadata::refuse(ErrorCode::kTopicAlreadyExists,
+    return metadata::reject(ErrorCode::kTopicAlreadyExists,
                             fmt::format("Topic '{}' already exists.", topic));
 }
 
 auto no_such_topic(std::string_view topic) {
-    return metadata::refuse(ErrorCode::kUnknownTopicOrPartition,
+    return metadata::reject(ErrorCode::kUnknownTopicOrPartition,
                             fmt::format("The topic '{}' does not exist.", topic));
 }
 
 auto too_many_partitions() {
-    return metadata::refuse(ErrorCode::kPolicyViolation, "Too many partitions for one request.");
+    return metadata::reject(ErrorCode::kPolicyViolation, "Too many partitions for one request.");
 }
 
 znodes::ConfigChange entity_of(const metadata::ConfigResource& resource) {
@@ -88,7 +88,7 @@ Decision<void> AdminZkClient::check_is_new(const std::string& topic) {
     if (sim::contains(all.children, topic)) return topic_exists(topic);
     for (const std::string& other : all.children) {
         if (!metadata::names_collide(topic, other)) continue;
-        return metadata::refuse(
+        return metadata::reject(
             ErrorCode::kInvalidTopicException,
             fmt::format("Topic '{}' collides with existing topic: {}", topic, other));
     }
@@ -105,7 +105,7 @@ Decision<void> AdminZkClient::add_partitions(const wire::CreatePartitionsRequest
     auto topic = znodes::decode_topic(read.data);
     if (!topic || topic->partitions.empty()) return no_such_topic(wanted.name);
     if (std::ranges::any_of(topic->partitions, &znodes::ReplicaAssignment::is_reassigning)) {
-        return metadata::refuse(
+        return metadata::reject(
             ErrorCode::kReassignmentInProgress,
             fmt::format("A partition of the topic '{}' is being reassigned.", wanted.name));
     }

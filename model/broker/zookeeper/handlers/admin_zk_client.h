@@ -6,7 +6,7 @@
 #include "model/broker/services.h"
 #include "model/config/values.h"
 #include "model/metadata/image.h"
-#include "model/metadata/refusal.h"
+#include "model/metadata/rejection.h"
 #include "model/wire/messages/create_partitions.h"
 #include "model/wire/messages/create_topics.h"
 #include "sim/fiber.h"

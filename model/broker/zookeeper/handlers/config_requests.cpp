@@ -36,7 +36,7 @@ wire::DescribeConfigsResponse describe_znodes(sim::Fiber& fiber, BrokerServices&
         if (resource.type == ConfigResourceType::kClientMetrics ||
             resource.type == ConfigResourceType::kGroup) {
             settings =
-                metadata::refuse(wire::ErrorCode::kInvalidRequest, "The resource needs KRaft.");
+                metadata::reject(wire::ErrorCode::kInvalidRequest, "The resource needs KRaft.");
         }
         if (settings) image.configs.edit()[resource] = *settings;
         auto& result =
@@ -56,7 +56,7 @@ metadata::Decision<void> alter_znode(sim::Fiber& fiber, BrokerServices& broker,
                                             change.resource_name};
     const bool is_topic = resource.type == ConfigResourceType::kTopic;
     if (!is_topic && resource.type != ConfigResourceType::kBroker) {
-        return metadata::refuse(wire::ErrorCode::kInvalidRequest, "The resource needs KRaft.");
+        return metadata::reject(wire::ErrorCode::kInvalidRequest, "The resource needs KRaft.");
     }
     AdminZkClient admin(fiber, broker);
     metadata::Decision<config::Settings> settings = config::Settings();
@@ -74,11 +74,11 @@ typename Request::Response alter_znodes(sim::Fiber& fiber, BrokerServices& broke
     typename Request::Response response;
     for (const auto& change : request.resources) {
         const auto altered = alter_znode(fiber, broker, change, request.validate_only);
-        auto& answer = response.responses.emplace_back();
-        answer.error_code = altered ? wire::ErrorCode::kNone : altered.error().code;
-        answer.error_message = altered ? std::nullopt : std::optional(altered.error().message);
-        answer.resource_type = change.resource_type;
-        answer.resource_name = change.resource_name;
+        auto& reply = response.responses.emplace_back();
+        reply.error_code = altered ? wire::ErrorCode::kNone : altered.error().code;
+        reply.error_message = altered ? std::nullopt : std::optional(altered.error().message);
+        reply.resource_type = change.resource_type;
+        reply.resource_name = change.resource_name;
     }
     return response;
 }

@@ -38,10 +38,10 @@ wire::OffsetCommitResponse commit_offsets(sim::Fiber& fiber, BrokerServices& bro
     if (context.header.api_version > 0) return on_offset_commit(fiber, broker, context, request);
     wire::OffsetCommitResponse response;
     for (const auto& topic : request.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.name = topic.name;
+        auto& responses = response.topics.emplace_back();
+        responses.name = topic.name;
         for (const auto& commit : topic.partitions) {
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = commit.partition_index,
                  .error_code = store_offset(fiber, broker, request.group_id, topic.name, commit)});
         }
@@ -73,11 +73,11 @@ wire::OffsetFetchResponse fetch_offsets(sim::Fiber& fiber, BrokerServices& broke
     wire::OffsetFetchResponse response;
     if (!request.topics) return response;
     for (const auto& topic : *request.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.name = topic.name;
+        auto& responses = response.topics.emplace_back();
+        responses.name = topic.name;
         for (const std::int32_t index : topic.partition_indexes) {
             const auto offset = read_offset(fiber, broker, request.group_id, {topic.name, index});
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = index,
                  .committed_offset = offset.value_or(-1),
                  .error_code = offset ? ErrorCode::kNone : offset.error()});
@@ -142,12 +142,12 @@ wire::ListOffsetsResponse list_offsets(sim::Fiber& fiber, BrokerServices& broker
     if (context.header.api_version > 0) return on_list_offsets(fiber, broker, context, request);
     wire::ListOffsetsResponse response;
     for (const auto& topic : request.topics) {
-        auto& answers = response.topics.emplace_back();
-        answers.name = topic.name;
+        auto& responses = response.topics.emplace_back();
+        responses.name = topic.name;
         for (const auto& asked : topic.partitions) {
             const auto offsets =
                 old_style_offsets(fiber, broker, request.replica_id, topic.name, asked);
-            answers.partitions.push_back(
+            responses.partitions.push_back(
                 {.partition_index = asked.partition_index,
                  .error_code = offsets ? ErrorCode::kNone : offsets.error(),
                  .old_style_offsets = offsets.value_or(std::vector<std::int64_t>())});

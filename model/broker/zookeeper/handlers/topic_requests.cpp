@@ -7,39 +7,39 @@
 #include "model/broker/zookeeper/handlers/admin_zk_client.h"
 #include "model/broker/zookeeper/services.h"
 #include "model/metadata/admin_rules.h"
-#include "model/metadata/refused_responses.h"
+#include "model/metadata/rejected_responses.h"
 #include "model/wire/topic_entry.h"
 
 namespace assize::model::broker {
 
 namespace {
 
-using metadata::Refusal;
+using metadata::Rejection;
 using wire::ErrorCode;
 
-template <class Answer>
-void set_error(Answer& answer, const Refusal& refusal) {
-    answer.error_code = refusal.code;
-    answer.error_message.reset();
-    if (!refusal.message.empty()) answer.error_message = refusal.message;
+template <class Response>
+void set_error(Response& response, const Rejection& rejection) {
+    response.error_code = rejection.code;
+    response.error_message.reset();
+    if (!rejection.message.empty()) response.error_message = rejection.message;
 }
 
 /// Waits until `is_cached` holds for each answer without an error, and gives the others
 /// REQUEST_TIMED_OUT after the timeout. Without a timeout, all get it.
 /// Source: Kafka 3.9, DelayedCreatePartitions and DelayedDeleteTopics.
-template <class Answer, class IsCached>
+template <class Response, class IsCached>
 void await_cache(sim::Fiber& fiber, BrokerServices& broker, std::int32_t timeout_ms,
-                 std::vector<Answer>& answers, IsCached is_cached) {
-    const auto is_pending = [&](const Answer& answer) {
-        return answer.error_code == ErrorCode::kNone && (timeout_ms <= 0 || !is_cached(answer));
+                 std::vector<Response>& responses, IsCached is_cached) {
+    const auto is_pending = [&](const Response& response) {
+        return response.error_code == ErrorCode::kNone && (timeout_ms <= 0 || !is_cached(response));
     };
     if (timeout_ms > 0) {
         broker.zookeeper->image_changed.wait_until(
             fiber, fiber.after(sim::Duration::milliseconds(timeout_ms)),
-            [&] { return std::ranges::none_of(answers, is_pending); });
+            [&] { return std::ranges::none_of(responses, is_pending); });
     }
-    for (Answer& answer : answers) {
-        if (is_pending(answer)) set_error(answer, {ErrorCode::kRequestTimedOut});
+    for (Response& response : responses) {
+        if (is_pending(response)) set_error(response, {ErrorCode::kRequestTimedOut});
     }
 }
 
@@ -55,34 +55,34 @@ wire::CreateTopicsResponse create_topics(sim::Fiber& fiber, BrokerServices& brok
                                          const rpc::RequestContext&,
                                          const wire::CreateTopicsRequest& request) {
     if (!broker.zookeeper->controller.is_active())
-        return refused(request, Refusal{ErrorCode::kNotController});
+        return rejected(request, Rejection{ErrorCode::kNotController});
     wire::CreateTopicsResponse response;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     for (const auto& topic : request.topics) {
-        auto& answer = response.topics.emplace_back();
-        answer.name = topic.name;
+        auto& reply = response.topics.emplace_back();
+        reply.name = topic.name;
         if (topic.name == "__cluster_metadata" || repeated.contains(topic.name)) {
-            set_error(answer, {ErrorCode::kInvalidRequest, "The name is reserved, or repeated."});
+            set_error(reply, {ErrorCode::kInvalidRequest, "The name is reserved, or repeated."});
             continue;
         }
         const auto created =
             AdminZkClient(fiber, broker).create_topic(topic, ValidateOnly(request.validate_only));
-        set_error(answer, created ? Refusal{ErrorCode::kNone} : created.error());
+        set_error(reply, created ? Rejection{ErrorCode::kNone} : created.error());
         if (!created) continue;
-        answer.topic_id = created->id;
-        answer.num_partitions = static_cast<std::int32_t>(created->replicas.size());
-        answer.replication_factor = static_cast<std::int16_t>(created->replicas.front().size());
-        answer.configs = describe_new_topic(broker.image(), broker.config, created->settings);
+        reply.topic_id = created->id;
+        reply.num_partitions = static_cast<std::int32_t>(created->replicas.size());
+        reply.replication_factor = static_cast<std::int16_t>(created->replicas.front().size());
+        reply.configs = describe_new_topic(broker.image(), broker.config, created->settings);
     }
     if (request.validate_only) return response;
-    await_cache(fiber, broker, request.timeout_ms, response.topics, [&](const auto& answer) {
-        return has_leaders(broker.image(), answer.name, answer.num_partitions);
+    await_cache(fiber, broker, request.timeout_ms, response.topics, [&](const auto& reply) {
+        return has_leaders(broker.image(), reply.name, reply.num_partitions);
     });
-    for (auto& answer : response.topics) {
-        if (answer.error_code != ErrorCode::kRequestTimedOut) continue;
-        answer.num_partitions = -1;
-        answer.replication_factor = -1;
-        answer.configs.emplace();
+    for (auto& reply : response.topics) {
+        if (reply.error_code != ErrorCode::kRequestTimedOut) continue;
+        reply.num_partitions = -1;
+        reply.replication_factor = -1;
+        reply.configs.emplace();
     }
     return response;
 }
@@ -91,27 +91,27 @@ wire::CreatePartitionsResponse create_partitions(sim::Fiber& fiber, BrokerServic
                                                  const rpc::RequestContext&,
                                                  const wire::CreatePartitionsRequest& request) {
     const zk_controller::KafkaController& controller = broker.zookeeper->controller;
-    if (!controller.is_active()) return refused(request, Refusal{ErrorCode::kNotController});
+    if (!controller.is_active()) return rejected(request, Rejection{ErrorCode::kNotController});
     wire::CreatePartitionsResponse response;
     const std::set<std::string> repeated = metadata::repeated_names(request.topics);
     std::map<std::string, std::int32_t> counts;
     for (const auto& topic : request.topics) {
         if (!counts.emplace(topic.name, topic.count).second) continue;
-        auto& answer = response.results.emplace_back();
-        answer.name = topic.name;
+        auto& reply = response.results.emplace_back();
+        reply.name = topic.name;
         if (repeated.contains(topic.name)) {
-            set_error(answer, {ErrorCode::kInvalidRequest, "Duplicate topic name."});
+            set_error(reply, {ErrorCode::kInvalidRequest, "Duplicate topic name."});
         } else if (controller.is_topic_queued_for_deletion(topic.name)) {
-            set_error(answer, {ErrorCode::kInvalidTopicException, "The topic is being deleted."});
+            set_error(reply, {ErrorCode::kInvalidTopicException, "The topic is being deleted."});
         } else {
             const auto added = AdminZkClient(fiber, broker)
                                    .add_partitions(topic, ValidateOnly(request.validate_only));
-            set_error(answer, added ? Refusal{ErrorCode::kNone} : added.error());
+            set_error(reply, added ? Rejection{ErrorCode::kNone} : added.error());
         }
     }
     if (request.validate_only) return response;
-    await_cache(fiber, broker, request.timeout_ms, response.results, [&](const auto& answer) {
-        return has_leaders(broker.image(), answer.name, counts.at(answer.name));
+    await_cache(fiber, broker, request.timeout_ms, response.results, [&](const auto& reply) {
+        return has_leaders(broker.image(), reply.name, counts.at(reply.name));
     });
     return response;
 }
@@ -134,29 +134,29 @@ wire::DeleteTopicsResponse delete_topics(sim::Fiber& fiber, BrokerServices& brok
                                          const rpc::RequestContext& context,
                                          const wire::DeleteTopicsRequest& request) {
     const ErrorCode error = check_deletion(broker, request, context.header.api_version);
-    wire::DeleteTopicsResponse response = refused(request, Refusal{error});
+    wire::DeleteTopicsResponse response = rejected(request, Rejection{error});
     if (error != ErrorCode::kNone) return response;
-    for (auto& answer : response.responses) {
-        answer.error_message.reset();
-        if (!answer.topic_id.is_zero()) {
+    for (auto& reply : response.responses) {
+        reply.error_message.reset();
+        if (!reply.topic_id.is_zero()) {
             const metadata::TopicImage* known =
-                broker.zookeeper->controller.image().topics.find(answer.topic_id);
-            answer.name = known ? std::optional(known->name) : std::nullopt;
+                broker.zookeeper->controller.image().topics.find(reply.topic_id);
+            reply.name = known ? std::optional(known->name) : std::nullopt;
         }
-        if (!answer.name && !answer.topic_id.is_zero()) {
-            answer.error_code = ErrorCode::kUnknownTopicId;
-        } else if (!broker.image().topics.find(answer.name.value_or(""))) {
-            answer.error_code = ErrorCode::kUnknownTopicOrPartition;
+        if (!reply.name && !reply.topic_id.is_zero()) {
+            reply.error_code = ErrorCode::kUnknownTopicId;
+        } else if (!broker.image().topics.find(reply.name.value_or(""))) {
+            reply.error_code = ErrorCode::kUnknownTopicOrPartition;
         }
     }
     std::set<std::string> marked;
-    for (auto& answer : response.responses) {
-        if (answer.error_code != ErrorCode::kNone || !marked.insert(*answer.name).second) continue;
-        const auto done = AdminZkClient(fiber, broker).mark_for_deletion(*answer.name);
-        if (!done) set_error(answer, done.error());
+    for (auto& reply : response.responses) {
+        if (reply.error_code != ErrorCode::kNone || !marked.insert(*reply.name).second) continue;
+        const auto done = AdminZkClient(fiber, broker).mark_for_deletion(*reply.name);
+        if (!done) set_error(reply, done.error());
     }
     await_cache(fiber, broker, request.timeout_ms, response.responses,
-                [&](const auto& answer) { return !broker.image().topics.find(*answer.name); });
+                [&](const auto& reply) { return !broker.image().topics.find(*reply.name); });
     return response;
 }
 
@@ -182,10 +182,11 @@ std::set<TopicPartition> partitions_to_elect(const metadata::MetadataImage& imag
 wire::ElectLeadersResponse elect_leaders(sim::Fiber& fiber, BrokerServices& broker,
                                          const rpc::RequestContext&,
                                          const wire::ElectLeadersRequest& request) {
-    using zk_controller::ElectionType;
-    const auto type = ElectionType(request.election_type);
-    if (type != ElectionType::kPreferred && type != ElectionType::kUnclean) {
-        return refused(request, Refusal{ErrorCode::kUnknownServerError, "Unknown election type."});
+    using zk_controller::ZkElectionType;
+    const auto type = ZkElectionType(request.election_type);
+    if (type != ZkElectionType::kPreferred && type != ZkElectionType::kUnclean) {
+        return rejected(request,
+                        Rejection{ErrorCode::kUnknownServerError, "Unknown election type."});
     }
     const sim::Deadline deadline =
         fiber.after(sim::Duration::milliseconds(std::max(request.timeout_ms, 0)));
@@ -207,13 +208,13 @@ wire::ElectLeadersResponse elect_leaders(sim::Fiber& fiber, BrokerServices& brok
     for (const auto& [partition, leader] : results) {
         const ErrorCode elected =
             pending.contains(partition) ? ErrorCode::kRequestTimedOut : ErrorCode::kNone;
-        const Refusal outcome = leader ? Refusal{elected} : leader.error();
+        const Rejection outcome = leader ? Rejection{elected} : leader.error();
         if (!request.topic_partitions && outcome.code == ErrorCode::kElectionNotNeeded) continue;
-        auto& answer =
+        auto& reply =
             wire::topic_in(response.replica_election_results, partition.topic, &Topic::topic)
                 .partition_result.emplace_back();
-        answer.partition_id = partition.partition;
-        set_error(answer, outcome);
+        reply.partition_id = partition.partition;
+        set_error(reply, outcome);
     }
     return response;
 }

@@ -9,7 +9,7 @@
 namespace assize::model::client {
 
 /// Kafka's MemberState of a consumer in a classic group.
-enum class MemberState : std::uint8_t {
+enum class JoinState : std::uint8_t {
     kUnjoined,
     kPreparingRebalance,   // JoinGroup was sent.
     kCompletingRebalance,  // Joined a generation; SyncGroup was sent.
@@ -27,17 +27,17 @@ enum class NextAttempt : std::uint8_t {
 /// responses. Errors for an older generation do not reset it: `sent` is the identity in the
 /// request.
 /// Source: Kafka, AbstractCoordinator; docs/kafka/rules.md#classic-groups.
-class ClassicMember {
+class ClassicMemberMachine {
 public:
-    MemberState state() const { return state_; }
+    JoinState state() const { return state_; }
     const MemberIdentity& identity() const { return identity_; }
     /// Returns true while the coordinator expects heartbeats.
     bool has_joined() const {
-        return state_ == MemberState::kCompletingRebalance || state_ == MemberState::kStable;
+        return state_ == JoinState::kCompletingRebalance || state_ == JoinState::kStable;
     }
     bool is_rebalancing() const {
-        return state_ == MemberState::kPreparingRebalance ||
-               state_ == MemberState::kCompletingRebalance;
+        return state_ == JoinState::kPreparingRebalance ||
+               state_ == JoinState::kCompletingRebalance;
     }
 
     /// Returns true if the consumer has to join the group: for the first time, to take part in a
@@ -50,7 +50,7 @@ public:
     bool must_prepare() const { return must_prepare_; }
     void on_prepared() { must_prepare_ = false; }
 
-    void on_join_sent() { state_ = MemberState::kPreparingRebalance; }
+    void on_join_sent() { state_ = JoinState::kPreparingRebalance; }
     /// Returns false if the consumer has left the group meanwhile.
     bool on_joined(MemberIdentity identity);
     /// Returns false if the consumer was removed from the generation meanwhile.
@@ -63,7 +63,7 @@ public:
                               const std::string& member_id);
     NextAttempt on_sync_error(wire::ErrorCode error, const MemberIdentity& sent);
     /// Returns false if the heartbeat failed and has to be repeated soon.
-    bool on_heartbeat(wire::ErrorCode answer, const MemberIdentity& sent);
+    bool on_heartbeat(wire::ErrorCode response, const MemberIdentity& sent);
     /// Returns the error for the application: REBALANCE_IN_PROGRESS if the member only has to
     /// complete a rebalance.
     wire::ErrorCode on_commit_error(wire::ErrorCode error, const MemberIdentity& sent);
@@ -78,7 +78,7 @@ private:
     void reset(MemberId member_id, std::string reason);
     void reset_after(wire::ErrorCode error);
 
-    MemberState state_ = MemberState::kUnjoined;
+    JoinState state_ = JoinState::kUnjoined;
     MemberIdentity identity_;
     bool must_join_ = true;
     bool must_prepare_ = true;

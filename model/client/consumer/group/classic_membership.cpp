@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client/consumer/group/group_facts.h"
+#include "model/client/consumer/group/group_events.h"
 #include "model/client/versions.h"
-#include "model/facts/group_client.h"
+#include "model/events/group_client.h"
 #include "model/group/modern/topic_pattern.h"
 #include "model/wire/messages/heartbeat.h"
 #include "model/wire/messages/leave_group.h"
@@ -113,7 +113,7 @@ sim::Result<bool, wire::ErrorCode> ClassicMembership::join_if_needed(sim::Fiber&
         if (!joined_) return false;  // The group waits for other members.
         const Joined joined = *std::exchange(joined_, std::nullopt);
         joining_ = false;
-        const bool is_member = member_.state() == MemberState::kStable;
+        const bool is_member = member_.state() == JoinState::kStable;
         if (joined.error == wire::ErrorCode::kNone && is_member) {
             on_assignment(fiber, joined);
         } else if (joined.next_attempt == NextAttempt::kAfterBackoff) {
@@ -224,7 +224,7 @@ MemberIdentity ClassicMembership::identity() const {
 }
 
 sim::Result<MemberIdentity, wire::ErrorCode> ClassicMembership::identity_for_commit() const {
-    if (member_.state() == MemberState::kStable) return member_.identity();
+    if (member_.state() == JoinState::kStable) return member_.identity();
     return sim::Failure(member_.is_rebalancing() ? wire::ErrorCode::kRebalanceInProgress
                                                  : wire::ErrorCode::kUnknownMemberId);
 }
@@ -252,20 +252,20 @@ void ClassicMembership::start_to_join(sim::Fiber& fiber) {
 
 ClassicMembership::Joined ClassicMembership::join(sim::Fiber& fiber) {
     const MemberIdentity sent = member_.identity();
-    const auto answer =
+    const auto response =
         context_.coordinator.call_with_retries(fiber, join_request(), versions::kJoinGroup);
-    const wire::ErrorCode error = answer ? answer->error_code : answer.error();
+    const wire::ErrorCode error = response ? response->error_code : response.error();
     if (error != wire::ErrorCode::kNone) {
         context_.coordinator.on_error(error);
-        const std::string member_id = answer ? answer->member_id : "";
+        const std::string member_id = response ? response->member_id : "";
         return {.error = error, .next_attempt = member_.on_join_error(error, sent, member_id)};
     }
-    const bool still_wanted =
-        member_.on_joined({.member_id = answer->member_id, .generation = answer->generation_id});
+    const bool still_wanted = member_.on_joined(
+        {.member_id = response->member_id, .generation = response->generation_id});
     if (!still_wanted) return {.error = wire::ErrorCode::kUnknownMemberId};
     timers_.reset(fiber.now());
     membership_changed_.notify_all();
-    return synchronise(fiber, *answer);
+    return synchronise(fiber, *response);
 }
 
 wire::JoinGroupRequest ClassicMembership::join_request() {
@@ -308,8 +308,8 @@ ClassicMembership::Joined ClassicMembership::synchronise(
     if (generation.leader == generation.member_id) {
         request.assignments = leader_.assign(fiber, generation);
     }
-    const auto answer = context_.coordinator.call(fiber, request, versions::kSyncGroup);
-    wire::ErrorCode error = answer ? answer->error_code : answer.error();
+    const auto response = context_.coordinator.call(fiber, request, versions::kSyncGroup);
+    wire::ErrorCode error = response ? response->error_code : response.error();
     // The heartbeats may have detected the end of the generation before.
     if (error == wire::ErrorCode::kNone && !member_.on_synced()) {
         error = wire::ErrorCode::kIllegalGeneration;
@@ -318,7 +318,7 @@ ClassicMembership::Joined ClassicMembership::synchronise(
         context_.coordinator.on_error(error);
         return {.error = error, .next_attempt = member_.on_sync_error(error, sent)};
     }
-    return {.assignor = generation.protocol_name.value_or(""), .assignment = answer->assignment};
+    return {.assignor = generation.protocol_name.value_or(""), .assignment = response->assignment};
 }
 
 void ClassicMembership::send_heartbeats(sim::Fiber& fiber) {
@@ -356,10 +356,10 @@ void ClassicMembership::send_heartbeat(sim::Fiber& fiber) {
                                          .member_id = sent.member_id,
                                          .group_instance_id = context_.config.group_instance_id};
     timers_.on_sent(fiber.now());
-    const auto answer = context_.coordinator.call(
+    const auto response = context_.coordinator.call(
         fiber, request, versions::kHeartbeat,
         sim::Deadline::at(std::min(timers_.session_ends_at(), timers_.poll_due_at())));
-    const wire::ErrorCode error = answer ? answer->error_code : answer.error();
+    const wire::ErrorCode error = response ? response->error_code : response.error();
     context_.coordinator.on_error(error);
     if (member_.on_heartbeat(error, sent)) {
         failed_heartbeats_ = 0;
@@ -376,7 +376,7 @@ void ClassicMembership::send_heartbeat(sim::Fiber& fiber) {
 void ClassicMembership::send_leave(sim::Fiber& fiber, sim::Deadline deadline,
                                    const std::string& reason) {
     const MemberIdentity member = member_.identity();
-    const bool was_member = member_.state() != MemberState::kUnjoined && !member.member_id.empty();
+    const bool was_member = member_.state() != JoinState::kUnjoined && !member.member_id.empty();
     member_.on_left(reason);
     context_.assignment.arrived.notify_all();
     if (!was_member || context_.config.group_instance_id) return;

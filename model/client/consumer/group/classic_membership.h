@@ -78,7 +78,7 @@ private:
     const Backoff backoff_;
     sim::Random random_;
     const group::RebalanceProtocol protocol_;
-    ClassicMember member_;
+    ClassicMemberMachine member_;
     GroupLeader leader_;
     HeartbeatTimers timers_;
     MemberIdentity assigned_as_;                          // Identity at the last assignment.

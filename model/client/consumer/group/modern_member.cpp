@@ -108,11 +108,11 @@ std::vector<ModernMember::Request::TopicPartition> ModernMember::to_wire(
     return topics;
 }
 
-void ModernMember::on_answer(const Response& answer) {
+void ModernMember::on_response(const Response& response) {
     if (!sends_heartbeats()) return;  // It has left the group meanwhile.
-    epoch_ = answer.member_epoch;
-    if (answer.assignment) {
-        const Partitions before = std::exchange(target_, assignment_in(*answer.assignment));
+    epoch_ = response.member_epoch;
+    if (response.assignment) {
+        const Partitions before = std::exchange(target_, assignment_in(*response.assignment));
         has_new_target_ |= target_ != before;
     }
     // The response to the acknowledging heartbeat shows whether more changes are needed.

@@ -83,7 +83,7 @@ public:
     /// Returns the heartbeat that leaves the group. A static member can return.
     Request leave_request() const;
 
-    void on_answer(const Response& answer);
+    void on_response(const Response& response);
     /// Called if there was no response, or an error in it. Returns true if the next heartbeat can
     /// be sent at once.
     bool on_error(wire::ErrorCode error);

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/client/consumer/group/group_facts.h"
+#include "model/client/consumer/group/group_events.h"
 #include "model/client/versions.h"
-#include "model/facts/group_client.h"
+#include "model/events/group_client.h"
 
 namespace assize::model::client {
 namespace {
@@ -185,14 +185,14 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
     emit_unreported(fiber);
     // Each poll() postpones the deadline, so only a real poll timeout abandons the request.
     // Source: Kafka, AbstractHeartbeatRequestManager.poll.
-    const auto answer =
+    const auto response =
         context_.coordinator.call(fiber, request, versions::kConsumerGroupHeartbeat, poll_due_);
     is_reporting_ = false;
-    const wire::ErrorCode error = answer ? answer->error_code : answer.error();
+    const wire::ErrorCode error = response ? response->error_code : response.error();
     if (error == wire::ErrorCode::kNone) {
         failed_heartbeats_ = 0;
-        heartbeat_at_ = fiber.now() + sim::Duration::milliseconds(answer->heartbeat_interval_ms);
-        member_.on_answer(*answer);
+        heartbeat_at_ = fiber.now() + sim::Duration::milliseconds(response->heartbeat_interval_ms);
+        member_.on_response(*response);
         const bool joined_without_partitions =
             before == ModernState::kJoining && member_.state() == ModernState::kStable;
         if (joined_without_partitions) {

@@ -1,8 +1,8 @@
 #include "model/client/consumer/group/owned_partitions.h"
 
-#include "model/client/consumer/group/group_facts.h"
+#include "model/client/consumer/group/group_events.h"
 #include "model/delay.h"
-#include "model/facts/group_client.h"
+#include "model/events/group_client.h"
 #include "sim/process.h"
 
 namespace assize::model::client {
@@ -32,7 +32,7 @@ void OwnedPartitions::assign(sim::Fiber& fiber, const MemberIdentity& member,
 
 void OwnedPartitions::hold(const std::vector<TopicPartition>& partitions) {
     for (const TopicPartition& partition : partitions) {
-        PartitionState* state = assignment_.find(partition);
+        TopicPartitionState* state = assignment_.find(partition);
         if (state) state->give_up();
     }
 }

@@ -58,13 +58,13 @@ public:
 
 private:
     bool is_possible(const Step& step) const;
-    bool is_possible(Change change) const;
+    bool is_possible(RacingChange change) const;
     const Step* draw_queued_request(const Step& step);
     void draw_clients(const Step& step);
     Target target_of(Role role, Log log);
     FaultAction hold(const Step& step, sim::Duration by);
-    void add_change(Change change, Log log, Episode& episode);
-    void change_replicas(Change change, Stage& stage, Episode& episode);
+    void add_change(RacingChange change, Log log, Episode& episode);
+    void change_replicas(RacingChange change, Stage& stage, Episode& episode);
     void restart(const Target& broker, Episode& episode);
     Stage& stage_of(Log log) { return stages_[static_cast<std::size_t>(log)]; }
 
@@ -114,15 +114,15 @@ bool RaceDrawer::is_possible(const Step& step) const {
     return step.at == Role::kConsumer || sim::contains(points, *step.point);
 }
 
-bool RaceDrawer::is_possible(Change change) const {
+bool RaceDrawer::is_possible(RacingChange change) const {
     switch (change) {
-        case Change::kLogStartMoves: return features_.retention;
-        case Change::kTopicIsRecreated: return features_.recreation;
-        case Change::kTransactionCoordinatorMoves:
-        case Change::kProducerEpochRises:
-        case Change::kTransactionAborts: return features_.has_transactions();
-        case Change::kGenerationRises:
-        case Change::kMemberExpires: return features_.has_groups();
+        case RacingChange::kLogStartMoves: return features_.retention;
+        case RacingChange::kTopicIsRecreated: return features_.recreation;
+        case RacingChange::kTransactionCoordinatorMoves:
+        case RacingChange::kProducerEpochRises:
+        case RacingChange::kTransactionAborts: return features_.has_transactions();
+        case RacingChange::kGenerationRises:
+        case RacingChange::kMemberExpires: return features_.has_groups();
         default: return true;
     }
 }
@@ -192,16 +192,16 @@ void RaceDrawer::restart(const Target& broker, Episode& episode) {
     episode.wait(600_ms + (is_orderly ? 0_s : time_to_fence(episode)));
 }
 
-void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) {
+void RaceDrawer::change_replicas(RacingChange change, Stage& stage, Episode& episode) {
     const Target leader = stage.broker(0);
     const Target follower = stage.broker(1);
     switch (change) {
-        case Change::kLeaderMoves: return move_leader(stage, episode);
-        case Change::kLeaderReturns:
+        case RacingChange::kLeaderMoves: return move_leader(stage, episode);
+        case RacingChange::kLeaderReturns:
             move_leader(stage, episode);
             episode.wait(draws_.duration(0_s, 400_ms));
             return move_leader(stage, episode);
-        case Change::kLeaderIsRemoved: {
+        case RacingChange::kLeaderIsRemoved: {
             std::rotate(stage.brokers.begin(), stage.brokers.begin() + 1, stage.brokers.end());
             Stage without = stage;
             // The run can end before the replica is back, and must still reach min.insync.replicas.
@@ -212,7 +212,7 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
             episode.wait(draws_.duration(100_ms, 500_ms));
             return arrange(stage, episode);
         }
-        case Change::kLeaderIsFenced:
+        case RacingChange::kLeaderIsFenced:
             if (features_.has_zookeeper() && draws_.percent(50)) {
                 episode.add(fault::ExpireSession{leader});
                 return episode.wait(300_ms);
@@ -220,15 +220,15 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
             episode.add(fault::Cut{{leader}, {format::target_of_voters(scenario_)}},
                         time_to_fence(episode) + draws_.duration(50_ms, 1_s));
             return episode.wait(time_to_fence(episode));
-        case Change::kLeaderRestarts: return restart(leader, episode);
-        case Change::kFollowerRestarts: return restart(follower, episode);
-        case Change::kIsrShrinks:
+        case RacingChange::kLeaderRestarts: return restart(leader, episode);
+        case RacingChange::kFollowerRestarts: return restart(follower, episode);
+        case RacingChange::kIsrShrinks:
             episode.add(fault::ShutDown{follower}, draws_.duration(500_ms, 2_s));
             return episode.wait(300_ms);
-        case Change::kIsrGrows:
+        case RacingChange::kIsrGrows:
             episode.add(fault::Cut{{follower}, {leader}}, time_to_shrink(episode) + 200_ms);
             return episode.wait(time_to_shrink(episode) + 500_ms);
-        case Change::kLogIsTruncated: {
+        case RacingChange::kLogIsTruncated: {
             // The leader appends records that the next leader does not get.
             const sim::Duration alone = draws_.duration(200_ms, 400_ms);
             episode.add(fault::Cut{{leader}, {follower}}, alone + 2 * kAdminTime);
@@ -236,22 +236,24 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
             move_leader(stage, episode);
             return episode.wait(300_ms);
         }
-        case Change::kLogStartMoves: episode.add(fault::DeleteRecords{stage.partition, -1}); break;
+        case RacingChange::kLogStartMoves:
+            episode.add(fault::DeleteRecords{stage.partition, -1});
+            break;
         default: break;  // Ordinary traffic moves the high watermark.
     }
     episode.wait(kAdminTime);
 }
 
 /// Adds the faults of a change, and advances the episode to the time when it has taken effect.
-void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
+void RaceDrawer::add_change(RacingChange change, Log log, Episode& episode) {
     const TopicPlan& topic = scenario_.topics.front();
     const sim::Duration outage = draws_.duration(10_ms, 200_ms);
     const sim::Duration silence = draws_.duration(2500_ms, 3500_ms);  // Longer than any session.
     switch (change) {
-        case Change::kDataLeaderMoves: return move_leader(stage_of(Log::kData), episode);
-        case Change::kTransactionCoordinatorMoves:
+        case RacingChange::kDataLeaderMoves: return move_leader(stage_of(Log::kData), episode);
+        case RacingChange::kTransactionCoordinatorMoves:
             return move_leader(stage_of(Log::kTransactions), episode);
-        case Change::kControllerChanges: {
+        case RacingChange::kControllerChanges: {
             if (features_.has_zookeeper()) {
                 episode.add(fault::ExpireSession{"controller"});
                 return episode.wait(300_ms);
@@ -260,14 +262,14 @@ void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
             episode.add(draw_stop("controller", draws_), length);
             return episode.wait(1500_ms);
         }
-        case Change::kTopicIsRecreated:
+        case RacingChange::kTopicIsRecreated:
             episode.add(fault::DeleteTopic{topic.name});
             episode.add_after({.event = "topic_deleted"}, outage, fault::CreateTopic{topic});
             break;
-        case Change::kPartitionsAreAdded:
+        case RacingChange::kPartitionsAreAdded:
             episode.add(fault::AddPartitions{topic.name, ++partitions_});
             break;
-        case Change::kTransactionAborts:
+        case RacingChange::kTransactionAborts:
             // A pipeline keeps its long timeout. Its transaction is aborted when it restarts.
             if (producer_ != consumer_) {
                 scenario_.producers.back().config["transaction.timeout.ms"] = "2000";
@@ -275,15 +277,15 @@ void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
                 return episode.wait(2500_ms);
             }
             [[fallthrough]];
-        case Change::kProducerEpochRises: episode.add(fault::Crash{producer_}, outage); break;
-        case Change::kGenerationRises: episode.add(fault::ShutDown{rival_}, outage); break;
-        case Change::kMemberExpires: {
+        case RacingChange::kProducerEpochRises: episode.add(fault::Crash{producer_}, outage); break;
+        case RacingChange::kGenerationRises: episode.add(fault::ShutDown{rival_}, outage); break;
+        case RacingChange::kMemberExpires: {
             const fault::Pause pause{consumer_};
             const fault::Cut cut{{consumer_}, {"brokers"}};
             episode.add(draws_.one_of<FaultAction>({pause, pause, cut}), silence);
             return episode.wait(2500_ms);
         }
-        case Change::kConnectionIsReset:
+        case RacingChange::kConnectionIsReset:
             episode.add(fault::Reset{{stage_of(log).broker(0)}, {"clients", "nodes"}});
             // A repeated write can finish only after the followers have backed off for a second.
             episode.wait(draws_.one_of({0_ms, 700_ms, 700_ms}));
@@ -295,11 +297,11 @@ void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
 
 DurationRange RaceDrawer::add_race(sim::Duration begin) {
     const Step* step = nullptr;
-    std::vector<Change> changes;
+    std::vector<RacingChange> changes;
     while (changes.empty()) {
         step = draws_.in_any_order(draws_.in_any_order(steps_).front()).front();
         changes = step->changes;
-        std::erase_if(changes, [&](Change each) { return !is_possible(each); });
+        std::erase_if(changes, [&](RacingChange each) { return !is_possible(each); });
     }
     const Step* request = draw_queued_request(*step);
     draw_clients(request ? *request : *step);
@@ -308,7 +310,7 @@ DurationRange RaceDrawer::add_race(sim::Duration begin) {
     arrange(stage_of(step->log), setup);
     // A move begins with a reassignment. The step must be caused by the election that follows.
     const sim::Duration held_from =
-        setup.now() + (step->cause == Change::kLeaderMoves ? kAdminTime : 0_s);
+        setup.now() + (step->cause == RacingChange::kLeaderMoves ? kAdminTime : 0_s);
     if (step->cause) add_change(*step->cause, step->log, setup);
 
     // The hold names the brokers as they are before the change, but its length depends on the

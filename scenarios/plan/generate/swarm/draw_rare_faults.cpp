@@ -61,14 +61,14 @@ void read_group_offsets(Episode& episode, Draws& draws, sim::Duration lasts) {
 }
 
 /// Makes a few client requests fail with a random error that Kafka can return for their API.
-void answer_with_error(Episode& episode, Draws& draws, sim::Duration /*lasts*/) {
+void respond_with_error(Episode& episode, Draws& draws, sim::Duration /*lasts*/) {
     std::vector<std::string> apis = format::apis_of(episode.scenario());
     std::erase_if(apis, [](const std::string& api) { return !fault::find_api_errors(api); });
-    fault::Message answer{.api = draws.in_any_order(apis).front(),
-                          .count = static_cast<std::uint64_t>(draws.number(1, 3)),
-                          .fate = fault::Message::Fate::kError};
-    answer.error = draws.in_any_order(fault::find_api_errors(answer.api)->names()).front();
-    episode.add(answer);
+    fault::Message response{.api = draws.in_any_order(apis).front(),
+                            .count = static_cast<std::uint64_t>(draws.number(1, 3)),
+                            .fate = fault::Message::Fate::kError};
+    response.error = draws.in_any_order(fault::find_api_errors(response.api)->names()).front();
+    episode.add(response);
 }
 
 void connect_in_ring(Episode& episode, Draws& /*draws*/, sim::Duration lasts) {
@@ -88,12 +88,13 @@ void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
     using enum sim::DiskOperation;
     const ClusterScenario& cluster = episode.scenario().cluster;
     const Target voter = cluster.has_zookeeper() ? "zookeeper leader" : "controller";
-    const bool is_of_voter = draws.percent(25);
+    const bool concerns_voter = draws.percent(25);
     const Target node =
-        is_of_voter ? voter : "broker-" + std::to_string(draw_broker_id(cluster, draws));
+        concerns_voter ? voter : "broker-" + std::to_string(draw_broker_id(cluster, draws));
     sim::DiskFault spoil{
-        .path = is_of_voter ? "*"
-                            : draws.one_of({"*", "*.log", "*index", "*.snapshot", "*checkpoint*"}),
+        .path = concerns_voter
+                    ? "*"
+                    : draws.one_of({"*", "*.log", "*index", "*.snapshot", "*checkpoint*"}),
         .operation = draws.one_of({kOpen, kRead, kRead, kRead, kWrite, kTruncate, kSync, kList,
                                    kRename, kUnlink, kCreateDirectory, kSyncDirectory}),
         .when = sim::FaultTiming::nth(static_cast<std::uint64_t>(draws.number(1, 4)))};
@@ -106,8 +107,8 @@ void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
 }  // namespace
 
 void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario) {
-    std::vector<AddRareFault> kinds{change_topic,      change_brokers,  move_replicas,
-                                    answer_with_error, connect_in_ring, corrupt_link};
+    std::vector<AddRareFault> kinds{change_topic,       change_brokers,  move_replicas,
+                                    respond_with_error, connect_in_ring, corrupt_link};
     if (features.has_groups()) kinds.push_back(read_group_offsets);
     kinds = draws.some_of(kinds, 15);
     if (features.bad_disks) kinds.insert(kinds.end(), 2, spoil_files);

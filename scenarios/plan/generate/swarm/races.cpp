@@ -6,7 +6,7 @@ namespace assize::scenarios::races {
 
 namespace {
 
-using enum Change;
+using enum RacingChange;
 using enum Log;
 using enum Role;
 using enum model::DelayPoint;
@@ -39,9 +39,9 @@ static_assert(kChangeNames.size() == static_cast<std::size_t>(kConnectionIsReset
 /// A set of changes, with one bit for each.
 using ChangeSet = std::uint32_t;
 
-constexpr ChangeSet set_of(std::initializer_list<Change> changes) {
+constexpr ChangeSet set_of(std::initializer_list<RacingChange> changes) {
     ChangeSet set = 0;
-    for (const Change each : changes) set |= 1u << static_cast<unsigned>(each);
+    for (const RacingChange each : changes) set |= 1u << static_cast<unsigned>(each);
     return set;
 }
 
@@ -72,7 +72,7 @@ struct PointRow {
     model::DelayPoint point;
     Role at;
     ChangeSet changes;
-    std::optional<Change> cause = std::nullopt;
+    std::optional<RacingChange> cause = std::nullopt;
 };
 
 constexpr PointRow kPointRows[]{
@@ -115,7 +115,7 @@ struct CallRow {
     Role client;
     Role server;
     ChangeSet changes;
-    std::optional<Change> cause = std::nullopt;
+    std::optional<RacingChange> cause = std::nullopt;
 };
 
 constexpr CallRow kCallRows[]{
@@ -156,7 +156,7 @@ std::vector<Step> steps_of_rows() {
         step.peer = peer;
         step.cause = row.cause;
         for (std::size_t i = 0; i < kChangeNames.size(); ++i) {
-            if (row.changes & set_of({Change(i)})) step.changes.push_back(Change(i));
+            if (row.changes & set_of({RacingChange(i)})) step.changes.push_back(RacingChange(i));
         }
         return step;
     };
@@ -178,14 +178,14 @@ std::span<const Step> all_steps() {
     return kSteps;
 }
 
-std::string name_of(const Step& step, Change change) {
+std::string name_of(const Step& step, RacingChange change) {
     return "race." + step.name + "/" + std::string(kChangeNames[static_cast<std::size_t>(change)]);
 }
 
 std::vector<std::string_view> missing_changes(const Step& step,
                                               const std::map<std::string, std::int64_t>& reached) {
     std::vector<std::string_view> missing;
-    for (const Change each : step.changes) {
+    for (const RacingChange each : step.changes) {
         if (!reached.contains(name_of(step, each)))
             missing.push_back(kChangeNames[static_cast<std::size_t>(each)]);
     }

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/facts/delay_points.h"
+#include "model/events/delay_points.h"
 
 namespace assize::scenarios::races {
 
@@ -31,7 +31,7 @@ enum class Role : std::uint8_t {
 };
 
 /// The changes up to kHighWatermarkMoves concern the step's Log.
-enum class Change : std::uint8_t {
+enum class RacingChange : std::uint8_t {
     kLeaderMoves,
     kLeaderReturns,  // The leadership moves away and back.
     kLeaderIsRemoved,
@@ -65,15 +65,15 @@ struct Step {
     Role at;    // The process with the delay point, or the sender of the message.
     Role peer;  // The receiver of the message. Equal to `at` for a delay point.
     /// The changes that can happen while the step is open, and that the step must cope with.
-    std::vector<Change> changes;
+    std::vector<RacingChange> changes;
     /// The change that makes the step happen. Empty if ordinary traffic does that.
-    std::optional<Change> cause;
+    std::optional<RacingChange> cause;
 };
 
 std::span<const Step> all_steps();
 
 /// Returns a name such as "race.groups.coordinator_load/leader-returns".
-std::string name_of(const Step& step, Change change);
+std::string name_of(const Step& step, RacingChange change);
 /// Returns the names of the step's changes for which `reached` does not have the name of the race.
 std::vector<std::string_view> missing_changes(const Step& step,
                                               const std::map<std::string, std::int64_t>& reached);

@@ -15,7 +15,7 @@ using namespace sim::literals;
 namespace {
 
 // The number of simulation steps that a typical run takes until its faults phase ends.
-constexpr std::int32_t kStepsMost = 200'000;
+constexpr std::int32_t kMaxSteps = 200'000;
 
 SchedulePlan draw_schedule(Draws draws) {
     using enum sim::kernel::ReadyOrder;
@@ -23,7 +23,7 @@ SchedulePlan draw_schedule(Draws draws) {
     if (schedule.order != kPriority) return schedule;
     schedule.changes.resize(static_cast<std::size_t>(draws.number(0, 8)));
     for (std::uint64_t& step : schedule.changes) {
-        step = static_cast<std::uint64_t>(draws.number(0, kStepsMost));
+        step = static_cast<std::uint64_t>(draws.number(0, kMaxSteps));
     }
     std::ranges::sort(schedule.changes);
     return schedule;

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "model/facts/app_process.h"
+#include "model/events/app_process.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/run/target/fault_targets.h"
 
@@ -68,7 +68,7 @@ bool PatternWatch::follows_request(const sim::Event& event) {
 }
 
 bool PatternWatch::matches(const sim::Event& event) const {
-    if (pattern_.is_of_app()) {
+    if (pattern_.concerns_app()) {
         const auto* message = event.as<model::AppMessage>();
         if (!message) return false;
         const bool is_request = message->side == model::MessageSide::kRequest;
@@ -100,7 +100,7 @@ bool PatternWatch::has_subject(const sim::Event& event) const {
 bool PatternWatch::has_fields(const sim::Event& event) const {
     if (pattern_.fields.empty()) return true;
     FieldsThatHold reader(pattern_.fields);
-    event.kind.read_fields(event.fact, reader);
+    event.kind.read_fields(event.payload, reader);
     return reader.count() == pattern_.fields.size();
 }
 

@@ -6,7 +6,7 @@
 #include "model/zookeeper/zab/options.h"
 #include "model/zookeeper/zab/packet.h"
 #include "scenarios/plan/faults/message_faults.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 
 namespace assize::scenarios {
 
@@ -88,12 +88,12 @@ sim::Verdict ResponseWatch::on_frame(const sim::FrameInTransit& frame, sim::Rand
         }
         return sim::Verdict::pass();
     }
-    answer_.reset();
+    response_.reset();
     const auto calls = under_way_.find(frame.connection);
     const auto id = model::wire::peek_correlation_id(frame.bytes);
     if (id && calls != under_way_.end()) {
         if (auto call = calls->second.by_id.extract(*id)) {
-            answer_.emplace(frame.message, std::move(call.mapped()));
+            response_.emplace(frame.message, std::move(call.mapped()));
         }
     }
     return sim::Verdict::pass();
@@ -112,9 +112,9 @@ void ResponseWatch::on_closed(sim::ConnectionId connection, sim::HostId host) {
     if (--calls->second.ends == 0) under_way_.erase(calls);
 }
 
-std::optional<Asked> ResponseWatch::answered_by(const sim::FrameInTransit& frame) const {
+std::optional<Asked> ResponseWatch::responder(const sim::FrameInTransit& frame) const {
     if (is_request(frame)) return std::nullopt;
-    if (answer_ && answer_->first == frame.message) return answer_->second;
+    if (response_ && response_->first == frame.message) return response_->second;
     if (frame.from.port != model::zookeeper::kClientPort) return between_servers(frame);
     const bool is_event = model::wire::peek_correlation_id(frame.bytes) == kXidOfNotification;
     return Asked{fault::kZooKeeperApi, is_event ? fault::kZooKeeperNotification : ""};

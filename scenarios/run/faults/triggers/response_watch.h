@@ -41,7 +41,7 @@ public:
 
     /// Returns the request that `frame` responds to, or std::nullopt if `frame` is not a response.
     /// `frame` must be the frame that is currently being sent.
-    std::optional<Asked> answered_by(const sim::FrameInTransit& frame) const;
+    std::optional<Asked> responder(const sim::FrameInTransit& frame) const;
 
 private:
     struct OpenCalls {
@@ -57,7 +57,7 @@ private:
 
     sim::Trace& trace_;
     std::map<sim::ConnectionId, OpenCalls> under_way_;
-    std::optional<std::pair<sim::MessageId, Asked>> answer_;  // The last response.
+    std::optional<std::pair<sim::MessageId, Asked>> response_;  // The last response.
 };
 
 /// Returns true if a client sent the frame. The port numbers show this, because servers use lower

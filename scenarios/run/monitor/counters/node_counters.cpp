@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "model/facts/controller.h"
-#include "model/facts/log.h"
-#include "model/facts/replication.h"
-#include "model/facts/rpc.h"
-#include "sim/facts.h"
+#include "model/events/controller.h"
+#include "model/events/log.h"
+#include "model/events/replication.h"
+#include "model/events/rpc.h"
+#include "sim/events.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::monitor {

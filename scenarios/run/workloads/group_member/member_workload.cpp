@@ -10,7 +10,7 @@
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
 #include "model/types.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"
 #include "sim/time.h"

@@ -1,6 +1,6 @@
 #include "scenarios/run/workloads/group_member/restarting_member.h"
 
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 
 namespace assize::scenarios {
 

@@ -10,7 +10,7 @@
 #include "model/types.h"
 #include "scenarios/run/workloads/pipeline/folded_keys.h"
 #include "scenarios/run/workloads/pipeline/state_restorer.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

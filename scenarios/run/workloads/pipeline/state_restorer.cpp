@@ -8,7 +8,7 @@
 #include <functional>
 
 #include "model/client/admin/admin.h"
-#include "scenarios/run/workloads/record_facts.h"
+#include "scenarios/run/workloads/record_events.h"
 
 namespace assize::scenarios {
 
@@ -73,8 +73,8 @@ bool OutputEpochs::covers(const OutputEpochs& other) const {
 }
 
 std::string OutputEpochs::to_text() const {
-    constexpr std::size_t kMetadataBytesMost = 4096;
-    return fmt::format("{}", fmt::join(epochs_, ",")).substr(0, kMetadataBytesMost);
+    constexpr std::size_t kMaxMetadataBytes = 4096;
+    return fmt::format("{}", fmt::join(epochs_, ",")).substr(0, kMaxMetadataBytes);
 }
 
 void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPartition>& inputs,
@@ -125,10 +125,10 @@ StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpoc
     const sim::MonotonicInstant waits_until = fiber.now() + kWaitForEpochs;
     for (;;) {
         if (!admin) admin.emplace(fiber, bootstrap, config);
-        OutputEpochs answered;
-        const auto ends = ask_for_ends(fiber, *admin, topic_, answered);
-        if (ends && (answered.covers(epochs) || fiber.now() >= waits_until)) {
-            epochs = std::move(answered);
+        OutputEpochs responded;
+        const auto ends = ask_for_ends(fiber, *admin, topic_, responded);
+        if (ends && (responded.covers(epochs) || fiber.now() >= waits_until)) {
+            epochs = std::move(responded);
             return *ends;
         }
         if (ends) {

@@ -11,7 +11,7 @@ namespace {
 
 /// The pause before the application creates a new producer, after the old one has failed with a
 /// security error.
-constexpr sim::Duration kPauseAfterRefusal = sim::Duration::seconds(1);
+constexpr sim::Duration kPauseAfterRejection = sim::Duration::seconds(1);
 
 }  // namespace
 
@@ -29,7 +29,7 @@ sim::Duration ProducerWorkload::longest_send() const {
 void ProducerWorkload::run(sim::Fiber& fiber) {
     begin_incarnation(fiber);
     resends_.clear();  // The pending resends were lost when the process ended.
-    while (!use_producer(fiber)) fiber.sleep(kPauseAfterRefusal);
+    while (!use_producer(fiber)) fiber.sleep(kPauseAfterRejection);
 }
 
 /// Returns false if the producer has failed permanently with an authentication or authorization

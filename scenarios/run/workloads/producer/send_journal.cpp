@@ -125,25 +125,25 @@ void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const Journa
 void SendJournal::on_result(const sim::Incarnation& incarnation, std::int64_t number,
                             const model::client::SendResult& result) {
     const std::string value = identity_of(number);
-    SendEnded fact{.send = number,
-                   .value = value,
-                   .outcome = SendOutcome::kOk,
-                   .partition = {},
-                   .offset = std::nullopt,
-                   .error = {}};
+    SendEnded event{.send = number,
+                    .value = value,
+                    .outcome = SendOutcome::kOk,
+                    .partition = {},
+                    .offset = std::nullopt,
+                    .error = {}};
     const auto open = open_.try_emplace(number).first;
     std::string& partition = open->second;
     if (result) {
         partition = to_string(result->partition);
-        if (result->offset) fact.offset = result->offset->value();
+        if (result->offset) event.offset = result->offset->value();
         acknowledged_ += 1;
     } else {
         const bool may_be_written = result.error().fate == model::client::Fate::kMaybeWritten;
-        fact.outcome = may_be_written ? SendOutcome::kInfo : SendOutcome::kFail;
-        fact.error = model::wire::to_string(result.error().code);
+        event.outcome = may_be_written ? SendOutcome::kInfo : SendOutcome::kFail;
+        event.error = model::wire::to_string(result.error().code);
     }
-    fact.partition = partition;
-    emit_ended(incarnation, fact);
+    event.partition = partition;
+    emit_ended(incarnation, event);
     open_.erase(open);
 }
 
@@ -159,16 +159,16 @@ void SendJournal::give_up_open(const sim::Incarnation& incarnation) {
     }
 }
 
-void SendJournal::emit_ended(const sim::Incarnation& incarnation, const SendEnded& fact) const {
+void SendJournal::emit_ended(const sim::Incarnation& incarnation, const SendEnded& event) const {
     sim::Trace& trace = incarnation.process().simulation().trace();
-    const sim::Subject send{"send", trace.intern(process_), fact.send, fact.send + 1};
-    if (!fact.offset) {
-        incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {send}});
+    const sim::Subject send{"send", trace.intern(process_), event.send, event.send + 1};
+    if (!event.offset) {
+        incarnation.emit(event, {.changed = sim::Changed::kYes, .subjects = {send}});
         return;
     }
-    const sim::Subject record{"records", trace.intern(fact.partition), *fact.offset,
-                              *fact.offset + 1};
-    incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = {send, record}});
+    const sim::Subject record{"records", trace.intern(event.partition), *event.offset,
+                              *event.offset + 1};
+    incarnation.emit(event, {.changed = sim::Changed::kYes, .subjects = {send, record}});
 }
 
 }  // namespace assize::scenarios

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <utility>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/workloads/client_library.h"
 #include "sim/fiber.h"
@@ -70,7 +70,7 @@ private:
                       std::string_view value) const;
     void on_result(const sim::Incarnation& incarnation, std::int64_t number,
                    const model::client::SendResult& result);
-    void emit_ended(const sim::Incarnation& incarnation, const model::SendEnded& fact) const;
+    void emit_ended(const sim::Incarnation& incarnation, const model::SendEnded& event) const;
 
     const std::string process_;
     const model::config::Acks acks_;

@@ -2,30 +2,30 @@
 
 #include <string_view>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "sim/process.h"
 
 namespace assize::scenarios {
 
+using model::client::TransactionCallResult;
 using model::client::TransactionError;
-using model::client::TransactionResult;
 using model::wire::ErrorCode;
 
 namespace {
 
 /// Repeats a call while its outcome is unknown.
 template <class Call>
-TransactionResult until_known(Call call) {
+TransactionCallResult until_known(Call call) {
     for (;;) {
-        const TransactionResult result = call();
+        const TransactionCallResult result = call();
         if (result || result.error().kind != TransactionError::Kind::kUnknown) return result;
     }
 }
 
 /// Emits an event if the call has timed out. The producer itself emits events for all other
 /// results.
-TransactionResult noting_timeout(sim::Fiber& fiber, std::string_view call,
-                                 TransactionResult result) {
+TransactionCallResult noting_timeout(sim::Fiber& fiber, std::string_view call,
+                                     TransactionCallResult result) {
     if (!result && result.error().kind == TransactionError::Kind::kUnknown) {
         fiber.incarnation().emit(model::CallFailed{call, to_string(result.error().code), {}},
                                  {.changed = sim::Changed::kNo});
@@ -75,7 +75,8 @@ TransactionalWriter::Ending TransactionalWriter::abort(sim::Fiber& fiber) {
                Ending::kAborted);
 }
 
-TransactionalWriter::Ending TransactionalWriter::end(const TransactionResult& done, Ending ending) {
+TransactionalWriter::Ending TransactionalWriter::end(const TransactionCallResult& done,
+                                                     Ending ending) {
     open_.reset();
     if (done) return ending;
     note_failure(done.error());

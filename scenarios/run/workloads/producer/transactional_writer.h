@@ -46,7 +46,7 @@ public:
     bool is_fenced() const { return fenced_; }
 
 private:
-    Ending end(const model::client::TransactionResult& done, Ending ending);
+    Ending end(const model::client::TransactionCallResult& done, Ending ending);
     void note_failure(const model::client::TransactionError& error);
 
     const std::unique_ptr<ProducerClient> producer_;

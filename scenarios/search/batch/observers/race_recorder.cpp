@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-#include "model/facts/names.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "model/events/names.h"
+#include "sim/events.h"
 
 namespace assize::scenarios {
 
-using races::Change;
 using races::Log;
+using races::RacingChange;
 using races::Role;
 
 namespace {
@@ -115,55 +115,55 @@ bool RaceRecorder::has_role(const std::string& process, Role role, Log log) cons
 
 // --- Changes.
 
-void RaceRecorder::on_partition(const model::PartitionChanged& fact) {
-    const Log log = log_of_name(fact.topic);
-    const std::string name = fact.topic + "-" + std::to_string(fact.partition);
+void RaceRecorder::on_partition(const model::PartitionChanged& event) {
+    const Log log = log_of_name(event.topic);
+    const std::string name = event.topic + "-" + std::to_string(event.partition);
     const PartitionState old =
-        std::exchange(partitions_[name], {log, fact.leader, fact.replicas, fact.isr.size()});
+        std::exchange(partitions_[name], {log, event.leader, event.replicas, event.isr.size()});
     if (!old.leader) return;
-    if (fact.isr.size() < old.isr_size) note(Change::kIsrShrinks, log);
-    if (fact.isr.size() > old.isr_size) note(Change::kIsrGrows, log);
-    if (fact.leader == old.leader) return;
-    note(Change::kLeaderMoves, log, old.leader);
-    if (fact.leader) note(Change::kLeaderMoves, log, fact.leader);
-    if (!sim::contains(fact.replicas, *old.leader)) note(Change::kLeaderIsRemoved, log);
-    if (log == Log::kData) note(Change::kDataLeaderMoves);
-    if (log == Log::kTransactions) note(Change::kTransactionCoordinatorMoves);
+    if (event.isr.size() < old.isr_size) note(RacingChange::kIsrShrinks, log);
+    if (event.isr.size() > old.isr_size) note(RacingChange::kIsrGrows, log);
+    if (event.leader == old.leader) return;
+    note(RacingChange::kLeaderMoves, log, old.leader);
+    if (event.leader) note(RacingChange::kLeaderMoves, log, event.leader);
+    if (!sim::contains(event.replicas, *old.leader)) note(RacingChange::kLeaderIsRemoved, log);
+    if (log == Log::kData) note(RacingChange::kDataLeaderMoves);
+    if (log == Log::kTransactions) note(RacingChange::kTransactionCoordinatorMoves);
     for (OpenStep& each : open_) {
         if (each.step->log != log) continue;
-        if (fact.leader && each.deposed.contains({name, *fact.leader}))
-            record(each, Change::kLeaderReturns);
+        if (event.leader && each.deposed.contains({name, *event.leader}))
+            record(each, RacingChange::kLeaderReturns);
         each.deposed.emplace(name, *old.leader);
     }
 }
 
 void RaceRecorder::track_brokers(const sim::Event& event) {
-    const auto in_log = [&](Change change, std::int32_t broker) {
+    const auto in_log = [&](RacingChange change, std::int32_t broker) {
         const auto name = probes::subject_of(event, "records");
         if (!name || trace_.name(*name).starts_with("__cluster_metadata")) return;
         note(change, log_of_name(trace_.name(*name)), broker);
     };
     if (const auto* cut = event.as<model::LogTruncated>()) {
-        if (cut->to < cut->from) in_log(Change::kLogIsTruncated, cut->broker);
+        if (cut->to < cut->from) in_log(RacingChange::kLogIsTruncated, cut->broker);
     } else if (const auto* start = event.as<model::LogStartMoved>()) {
-        in_log(Change::kLogStartMoves, start->broker);
+        in_log(RacingChange::kLogStartMoves, start->broker);
     } else if (const auto* mark = event.as<model::HighWatermarkMoved>()) {
-        in_log(Change::kHighWatermarkMoves, mark->broker);
+        in_log(RacingChange::kHighWatermarkMoves, mark->broker);
     } else if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
-        if (fencing->fenced) by_role(fencing->broker, Change::kLeaderIsFenced, std::nullopt);
+        if (fencing->fenced) by_role(fencing->broker, RacingChange::kLeaderIsFenced, std::nullopt);
     } else if (const auto* registered = event.as<model::BrokerRegistrationAccepted>()) {
-        by_role(registered->broker, Change::kLeaderRestarts, Change::kFollowerRestarts);
+        by_role(registered->broker, RacingChange::kLeaderRestarts, RacingChange::kFollowerRestarts);
     } else if (event.as<model::ControllerActivated>()) {
-        note(Change::kControllerChanges);
-    } else if (const auto* answered = event.as<model::OperatorAnswered>()) {
-        if (answered->error.empty() && answered->action == "add_partitions")
-            note(Change::kPartitionsAreAdded);
+        note(RacingChange::kControllerChanges);
+    } else if (const auto* responded = event.as<model::OperatorRequestEnded>()) {
+        if (responded->error.empty() && responded->action == "add_partitions")
+            note(RacingChange::kPartitionsAreAdded);
     } else if (const auto* created = event.as<model::TopicCreated>()) {
-        if (partitions_.contains(created->topic + "-0")) note(Change::kTopicIsRecreated);
+        if (partitions_.contains(created->topic + "-0")) note(RacingChange::kTopicIsRecreated);
     } else if (const auto* reset = event.as<sim::ConnectionReset>()) {
         for (const OpenStep& each : open_) {
             if (reset->cause == sim::ResetCause::kFault && each.at == processes_.at(reset->host))
-                record(each, Change::kConnectionIsReset);
+                record(each, RacingChange::kConnectionIsReset);
         }
     }
 }
@@ -172,13 +172,14 @@ void RaceRecorder::track_clients(const sim::Event& event) {
     if (const auto* state = event.as<model::TransactionStateChanged>()) {
         const bool is_higher =
             rises("id " + std::string(state->transactional_id), state->producer_epoch);
-        if (is_higher) note(Change::kProducerEpochRises);
-        if (state->to == "PrepareAbort") note(Change::kTransactionAborts);
+        if (is_higher) note(RacingChange::kProducerEpochRises);
+        if (state->to == "PrepareAbort") note(RacingChange::kTransactionAborts);
     } else if (const auto* group = event.as<model::GroupStateChanged>()) {
         if (rises("group " + std::string(group->group), group->generation))
-            note(Change::kGenerationRises);
+            note(RacingChange::kGenerationRises);
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
-        if (removed->reason == model::MemberRemoval::kSessionExpired) note(Change::kMemberExpires);
+        if (removed->reason == model::MemberRemoval::kSessionExpired)
+            note(RacingChange::kMemberExpires);
     }
 }
 
@@ -186,8 +187,8 @@ bool RaceRecorder::rises(const std::string& name, std::int64_t epoch) {
     return std::exchange(epochs_.try_emplace(name, epoch).first->second, epoch) < epoch;
 }
 
-void RaceRecorder::by_role(std::int32_t broker, Change of_leader,
-                           std::optional<Change> of_follower) {
+void RaceRecorder::by_role(std::int32_t broker, RacingChange of_leader,
+                           std::optional<RacingChange> of_follower) {
     for (const OpenStep& each : open_) {
         if (each.leaders.contains(broker)) {
             record(each, of_leader);
@@ -197,7 +198,8 @@ void RaceRecorder::by_role(std::int32_t broker, Change of_leader,
     }
 }
 
-void RaceRecorder::note(Change change, std::optional<Log> log, std::optional<std::int32_t> broker) {
+void RaceRecorder::note(RacingChange change, std::optional<Log> log,
+                        std::optional<std::int32_t> broker) {
     for (const OpenStep& each : open_) {
         const auto is_replica = [](Role role) {
             return role == Role::kLeader || role == Role::kFollower;
@@ -209,7 +211,7 @@ void RaceRecorder::note(Change change, std::optional<Log> log, std::optional<std
     }
 }
 
-void RaceRecorder::record(const OpenStep& open_step, Change change) {
+void RaceRecorder::record(const OpenStep& open_step, RacingChange change) {
     if (now_ < open_step.until && sim::contains(open_step.step->changes, change))
         reached_.insert(races::name_of(*open_step.step, change));
 }

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/controller.h"
+#include "model/events/controller.h"
 #include "scenarios/plan/generate/swarm/races.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/search/batch/observers/probes/probe_state.h"
-#include "sim/network/facts.h"
+#include "sim/network/events.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -56,15 +56,15 @@ private:
     bool has_role(const std::string& process, races::Role role, races::Log log) const;
     void track_brokers(const sim::Event& event);
     void track_clients(const sim::Event& event);
-    void on_partition(const model::PartitionChanged& fact);
+    void on_partition(const model::PartitionChanged& event);
     /// Records the change for each open step. With `log`, it counts only for the steps of that Log.
     /// With `broker`, it does not count for steps that take place on other replicas.
-    void note(races::Change change, std::optional<races::Log> log = std::nullopt,
+    void note(races::RacingChange change, std::optional<races::Log> log = std::nullopt,
               std::optional<std::int32_t> broker = std::nullopt);
     /// Records one of two changes for each open step, depending on the role that `broker` had.
-    void by_role(std::int32_t broker, races::Change of_leader,
-                 std::optional<races::Change> of_follower);
-    void record(const OpenStep& open_step, races::Change change);
+    void by_role(std::int32_t broker, races::RacingChange of_leader,
+                 std::optional<races::RacingChange> of_follower);
+    void record(const OpenStep& open_step, races::RacingChange change);
     /// Stores the newest epoch of a transactional id or a group. Returns true if it has risen.
     bool rises(const std::string& name, std::int64_t epoch);
 
@@ -73,9 +73,9 @@ private:
     sim::Instant now_ = sim::Instant::origin();
     const fault::Message* starting_ = nullptr;  // The last fault that began, if it is of this kind.
     std::map<sim::RuleId, const fault::Message*> rules_;
-    probes::Table<sim::HostId, std::string> processes_;  // The name of the process on each host.
+    probes::DenseMap<sim::HostId, std::string> processes_;  // The name of the process on each host.
     /// The hosts of the client and of the server.
-    probes::Table<sim::ConnectionId, std::optional<std::pair<sim::HostId, sim::HostId>>> ends_;
+    probes::DenseMap<sim::ConnectionId, std::optional<std::pair<sim::HostId, sim::HostId>>> ends_;
     std::map<std::string, PartitionState> partitions_;
     std::map<std::string, std::int64_t> epochs_;
     std::vector<OpenStep> open_;

@@ -28,7 +28,7 @@ public:
 
 private:
     struct EventSource {
-        const sim::FactKind* kind;
+        const sim::EventKind* kind;
         std::int64_t process;  // -1 if the event came from a host or from the network.
     };
 

@@ -13,7 +13,7 @@ inline void members(reports::JsonMembers& json, Failure& failure) {
     json.required("summary", failure.summary);
     json.required("expected", failure.expected);
     json.required("observed", failure.observed);
-    json.required("unpromised", failure.unpromised);
+    json.required("unpromised", failure.why_not_guaranteed);
     json.optional("caveat", failure.caveat);
     json.if_any("responsible", failure.responsible);
 }

@@ -27,7 +27,7 @@ constexpr std::array kFailureLines{FailureLine{"# violates   ", &Failure::proper
                                    FailureLine{"# summary    ", &Failure::summary},
                                    FailureLine{"# expected   ", &Failure::expected},
                                    FailureLine{"# observed   ", &Failure::observed},
-                                   FailureLine{"# unpromised ", &Failure::unpromised},
+                                   FailureLine{"# unpromised ", &Failure::why_not_guaranteed},
                                    FailureLine{"# caveat     ", &Failure::caveat},
                                    FailureLine{"# signature  ", &Failure::signature}};
 
@@ -120,9 +120,9 @@ std::string note_in(const std::string& comment) {
     std::string note;
     std::istringstream lines(comment);
     for (std::string text; std::getline(lines, text);) {
-        const bool is_of_failure = std::ranges::any_of(
+        const bool concerns_failure = std::ranges::any_of(
             kFailureLines, [&](const FailureLine& line) { return text.starts_with(line.prefix); });
-        if (!is_of_failure) note += text.substr(std::min<std::size_t>(text.size(), 2)) + "\n";
+        if (!concerns_failure) note += text.substr(std::min<std::size_t>(text.size(), 2)) + "\n";
     }
     return note;
 }

@@ -4,8 +4,8 @@
 
 #include <memory>
 
-#include "model/facts/controller.h"
-#include "model/facts/trial.h"
+#include "model/events/controller.h"
+#include "model/events/trial.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/run.h"
 #include "sim/trace.h"

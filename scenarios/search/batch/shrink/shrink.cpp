@@ -351,9 +351,9 @@ void Shrinker::try_all_candidates() {
     // If the failure is an exceeded limit, such as limit.write_outage, do not change the cluster or
     // the clients. The user set the limit for this setup, and a different setup could exceed the
     // limit for a different reason.
-    const bool is_of_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
+    const bool concerns_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
     Candidates candidates(shrunk_.plan,
-                          {.fixed = is_of_limit ? Fixed::kClusterAndClients : options_.fixed,
+                          {.fixed = concerns_limit ? Fixed::kClusterAndClients : options_.fixed,
                            .may_run_plan = may_run_plan});
     while (!runner_.is_over()) {
         std::vector<Plan> plans = candidates.next(runner_.batch_size());

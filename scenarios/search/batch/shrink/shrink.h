@@ -39,7 +39,7 @@ struct ShrinkOptions {
     /// Called after each successful step with the smallest plan so far.
     std::function<void(const Shrunk& so_far)> on_progress = {};
     int wall_seconds = 60;  // After this time, the smallest plan so far is returned.
-    Judged judged = Judged::kPromises;
+    Judged judged = Judged::kGuarantees;
     Fixed fixed = Fixed::kNothing;
     /// If set, this function decides from a run's outcome whether to keep a shrinking step. The
     /// failures of the run are then ignored.

@@ -122,14 +122,14 @@ std::vector<Plan> name_targets(const Plan& plan) {
 }
 
 std::vector<Plan> narrow_rules(const Plan& plan) {
-    constexpr std::uint64_t kNthMost = 3;
+    constexpr std::uint64_t kMaxNth = 3;
     std::vector<Plan> plans;
     for (std::size_t i = 0; i < plan.faults.size(); ++i) {
         const auto add = [&](std::optional<FaultAction> action) {
             if (action) plans.emplace_back(plan).faults[i].action = std::move(*action);
         };
         const FaultPlan& fault = plan.faults[i];
-        for (std::uint64_t nth = 1; nth <= kNthMost; ++nth) add(only_nth(fault.action, nth));
+        for (std::uint64_t nth = 1; nth <= kMaxNth; ++nth) add(only_nth(fault.action, nth));
         add(always(fault.action));
         for (FaultAction& fewer : with_fewer_targets(fault.action)) add(std::move(fewer));
         if (!fault.drawn && fault.note.empty()) continue;

@@ -91,8 +91,8 @@ public:
             try {
                 run_next();
             } catch (const std::exception& error) {
-                answer({.ending = Outcome::Ending::kCrashed,
-                        .failures = {crash_failure(error.what())}});
+                respond({.ending = Outcome::Ending::kCrashed,
+                         .failures = {crash_failure(error.what())}});
             }
         }
     }
@@ -111,7 +111,7 @@ private:
             options.branch = [&]() -> const Plan& { return fork_branches(trunk); };
         }
         const Outcome outcome = attempt(trunk, jobs_.limits, std::move(options));
-        if (!is_abandoned_) answer(outcome);
+        if (!is_abandoned_) respond(outcome);
     }
 
     /// Called when the run of `trunk` has reached its branch point. For each job that can continue
@@ -146,7 +146,7 @@ private:
         plan_ = jobs_.make_plan(job);
     }
 
-    void answer(const Outcome& outcome) {
+    void respond(const Outcome& outcome) {
         const std::string record = to_record(outcome);
         const std::uint64_t size = record.size();
         write_all(socket_, {reinterpret_cast<const char*>(&size), sizeof size});
@@ -315,11 +315,11 @@ bool WorkerProcess::give(std::uint64_t job) {
     return send(socket_.get(), &job, sizeof job, MSG_NOSIGNAL) == static_cast<ssize_t>(sizeof job);
 }
 
-WorkerProcess::Answer WorkerProcess::read() {
+WorkerProcess::Response WorkerProcess::read() {
     std::array<char, 16384> buffer;
     const ssize_t count = recv(socket_.get(), buffer.data(), buffer.size(), MSG_DONTWAIT);
     if (count < 0 && (errno == EAGAIN || errno == EINTR)) return {};
-    if (count <= 0) return {.kind = Answer::Kind::kEnded};
+    if (count <= 0) return {.kind = Response::Kind::kEnded};
     received_.append(buffer.data(), static_cast<std::size_t>(count));
     if (received_.starts_with(kRealRunBegins)) {
         received_.erase(0, kRealRunBegins.size());
@@ -332,8 +332,8 @@ WorkerProcess::Answer WorkerProcess::read() {
     if (received_.size() < sizeof size + size) return {};
     auto outcome = read_record(std::string_view(received_).substr(sizeof size));
     received_.clear();
-    if (!outcome) return {.kind = Answer::Kind::kEnded};
-    return {.kind = Answer::Kind::kOutcome, .outcome = std::move(outcome)};
+    if (!outcome) return {.kind = Response::Kind::kEnded};
+    return {.kind = Response::Kind::kOutcome, .outcome = std::move(outcome)};
 }
 
 WorkerProcess::Death WorkerProcess::death() {

@@ -50,13 +50,13 @@ public:
     /// Returns true if read() has learned that the plan of the current job has real processes.
     bool is_real() const { return is_real_; }
 
-    struct Answer {
+    struct Response {
         enum class Kind : std::uint8_t { kNotYet, kOutcome, kEnded };
         Kind kind = Kind::kNotYet;
         std::optional<Outcome> outcome = std::nullopt;  // Set only for kOutcome.
     };
     /// Reads the available data without blocking.
-    Answer read();
+    Response read();
 
     /// Describes how a process ended.
     struct Death {

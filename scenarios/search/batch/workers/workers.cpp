@@ -77,11 +77,11 @@ void Workers::wait_for_news() const {
 
 /// Returns the outcome of the worker's task, or std::nullopt if the task is still running.
 std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
-    WorkerProcess::Answer answer = seat.process->read();
-    switch (answer.kind) {
-        case WorkerProcess::Answer::Kind::kNotYet: return std::nullopt;
-        case WorkerProcess::Answer::Kind::kOutcome: return std::move(answer.outcome);
-        case WorkerProcess::Answer::Kind::kEnded: return bury(seat);
+    WorkerProcess::Response response = seat.process->read();
+    switch (response.kind) {
+        case WorkerProcess::Response::Kind::kNotYet: return std::nullopt;
+        case WorkerProcess::Response::Kind::kOutcome: return std::move(response.outcome);
+        case WorkerProcess::Response::Kind::kEnded: return bury(seat);
     }
     return std::nullopt;
 }

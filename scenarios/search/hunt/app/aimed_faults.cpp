@@ -228,7 +228,7 @@ std::vector<FaultAction> actions_for(const AimedKind& kind, const AimedApi& api,
     return actions;
 }
 
-bool is_of_copy(const Target& target) {
+bool concerns_copy(const Target& target) {
     return target == kAppTarget || is_name_of_copy(target);
 }
 
@@ -473,9 +473,9 @@ void remove_from_chain(Plan& plan, std::size_t index) {
 bool allows_broker_faults(const Plan& plan) {
     return std::ranges::all_of(plan.faults, [](FaultPlan own) {
         const FaultReferences named = references_of(own.action);
-        if (!named.targets.empty()) return is_of_copy(*named.targets.front());
+        if (!named.targets.empty()) return concerns_copy(*named.targets.front());
         return std::ranges::any_of(named.sides(), [](const std::vector<Target>* side) {
-            return !side->empty() && std::ranges::all_of(*side, is_of_copy);
+            return !side->empty() && std::ranges::all_of(*side, concerns_copy);
         });
     });
 }
@@ -494,7 +494,7 @@ std::string kind_in_words(FaultAction action) {
     const auto* cut = std::get_if<fault::Cut>(&action);
     const auto targets = references_of(action).targets;
     if (!cut && targets.empty()) return std::string(name_of(action));
-    const bool is_copy = is_of_copy(cut ? cut->from.front() : *targets.front());
+    const bool is_copy = concerns_copy(cut ? cut->from.front() : *targets.front());
     return fmt::format("{} of a {}", name_of(action), is_copy ? "copy" : "node");
 }
 

@@ -103,7 +103,7 @@ ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(optio
 }
 
 sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
-    if (auto refusal = learn()) return sim::Failure(std::move(*refusal));
+    if (auto rejection = learn()) return sim::Failure(std::move(*rejection));
     search();
     pool_.cancel();
     for (const auto& [key, session] : examples_) {
@@ -138,7 +138,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
             kUndecidedStatus};
     }
     first_ns_ = first->wall_ns;
-    const auto refuse = [&](std::string why, int status) {
+    const auto reject = [&](std::string why, int status) {
         const int own = first->exit_status.value_or(0);
         return NoHunt{std::move(why), own == 0 ? status : own, first->end_of_output()};
     };
@@ -146,7 +146,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
                            ? &*first->summary->verdict.clients
                            : nullptr;
     if (!seen || seen->requests.empty()) {
-        return refuse("COMMAND sent no request in the first session", kNothingRanStatus);
+        return reject("COMMAND sent no request in the first session", kNothingRanStatus);
     }
     if (!outcome.failures.empty()) {
         result().sessions->notes.insert("the first session failed, so no faults were added");
@@ -154,11 +154,11 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         return std::nullopt;
     }
     if (outcome.ending != Outcome::Ending::kHeld) {
-        return refuse("the first session, which has no added faults, is undecided: " + outcome.why,
+        return reject("the first session, which has no added faults, is undecided: " + outcome.why,
                       kUndecidedStatus);
     }
     if (seen->written.empty() && seen->read.empty()) {
-        return refuse("nothing can be checked: COMMAND neither wrote nor read records",
+        return reject("nothing can be checked: COMMAND neither wrote nor read records",
                       kUndecidedStatus);
     }
     const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ * speed_ / kBudgetsForFault),
@@ -255,7 +255,8 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
         const checkers::Verdict& verdict = session->summary->verdict;
         const auto* sent = verdict.find(checkers::Property::kOrderProducer);
         const auto* stated = verdict.find(checkers::Property::kAppOrder);
-        if (sent && sent->has_violation() && stated && stated->promise == checkers::Promise::kNone)
+        if (sent && sent->has_violation() && stated &&
+            stated->guaranteed == checkers::Guaranteed::kNo)
             result().sessions->notes.insert(
                 "A producer reordered its records. If the application needs their order, add "
                 "order = \"partition\" to its [[app.delivery]]");

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <fstream>
 
-#include "model/facts/app_process.h"
-#include "model/facts/trial.h"
+#include "model/events/app_process.h"
+#include "model/events/trial.h"
 #include "model/wire/frame.h"
 #include "model/wire/message.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"

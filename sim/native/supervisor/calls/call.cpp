@@ -66,7 +66,7 @@ std::int64_t Call::execute(std::initializer_list<Change> changes) {
     return -EINTR;
 }
 
-Answer Call::repeat() {
+CallResult Call::repeat() {
     registers_.rip -= 2;  // The length of the instruction `syscall`.
     return number();
 }
@@ -155,7 +155,7 @@ const CallRow& row_of_call(std::int64_t number) {
     return found == call_table().end() ? kOther : found->second;
 }
 
-Answer reject_call(Call& call) {
+CallResult reject_call(Call& call) {
     call.guest.report(fmt::format("made the system call {}, which is not supported",
                                   row_of_call(call.number()).name));
     return -ENOSYS;

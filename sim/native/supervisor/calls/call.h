@@ -16,8 +16,8 @@ namespace assize::supervisor {
 
 /// The result of a system call, which is a negated errno on failure. std::nullopt means that the
 /// kernel executes the call.
-using Answer = std::optional<std::int64_t>;
-inline constexpr Answer kExecute = std::nullopt;
+using CallResult = std::optional<std::int64_t>;
+inline constexpr CallResult kExecute = std::nullopt;
 
 /// The result of a wait. kInterrupted means that the thread has a signal or has been killed.
 enum class Waited : std::uint8_t { kReady, kTimedOut, kInterrupted };
@@ -43,7 +43,7 @@ public:
     std::int64_t execute(std::initializer_list<Change> changes = {});
     /// Returns the answer that makes the thread issue the same call again.
     /// Requires: execute() was called.
-    Answer repeat();
+    CallResult repeat();
     void set_result(std::int64_t result);
 
     /// Waits until `is_ready` returns true. It is called again whenever Thread::woken is notified.
@@ -73,7 +73,7 @@ private:
 struct CallRow {
     int number;  // On x86-64.
     std::string_view name;
-    Answer (*handler)(Call&);
+    CallResult (*handler)(Call&);
 };
 
 // Each of these functions returns the rows of the file of the same name.
@@ -89,11 +89,11 @@ std::vector<int> trapped_calls();
 const CallRow& row_of_call(std::int64_t number);
 
 /// Reports the call by name, and makes it fail with ENOSYS.
-Answer reject_call(Call& call);
+CallResult reject_call(Call& call);
 /// Returns true if Call::written is a DNS query on this socket, and adds its host name to
 /// Supervisor::outside.
 bool note_name_query(Call& call, const os::OwnedDescriptor& socket);
 /// Fills a buffer of the thread with bytes that follow from the seed, and returns their number.
-Answer give_random_bytes(Call& call, std::int64_t address, std::int64_t size);
+CallResult give_random_bytes(Call& call, std::int64_t address, std::int64_t size);
 
 }  // namespace assize::supervisor

@@ -26,7 +26,7 @@ namespace {
 using DiskPath = std::optional<std::string>;
 
 template <class Value>
-Answer execute_if(const sim::Result<Value, sim::DiskError>& simulated) {
+CallResult execute_if(const sim::Result<Value, sim::DiskError>& simulated) {
     return simulated ? kExecute : failure_of(simulated.error());
 }
 
@@ -83,7 +83,7 @@ bool reveals_machine(std::string_view path) {
 }
 
 /// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
-Answer open_file(Call& call, std::size_t name, std::int64_t flags) {
+CallResult open_file(Call& call, std::size_t name, std::int64_t flags) {
     call.written = call.memory.read_text(call[name]);
     // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
     // collection starts.
@@ -100,7 +100,7 @@ Answer open_file(Call& call, std::size_t name, std::int64_t flags) {
     auto simulated = disk.open(call.fiber, *path, mode);
     if (!simulated) return failure_of(simulated.error());
     if ((flags & O_TRUNC) != 0) {
-        if (const Answer failed = execute_if(simulated->truncate(call.fiber, 0))) return failed;
+        if (const CallResult failed = execute_if(simulated->truncate(call.fiber, 0))) return failed;
     }
     const std::int64_t descriptor = call.execute();
     if (descriptor < 0) return descriptor;
@@ -111,7 +111,7 @@ Answer open_file(Call& call, std::size_t name, std::int64_t flags) {
     return descriptor;
 }
 
-Answer make_folder(Call& call, const DiskPath& path) {
+CallResult make_folder(Call& call, const DiskPath& path) {
     sim::Disk& disk = call.fiber.host().disk();
     // In these two cases the real call fails, but the simulated disk would not.
     if (!path || disk.exists(*path) ||
@@ -120,24 +120,24 @@ Answer make_folder(Call& call, const DiskPath& path) {
     return execute_if(disk.create_directory(call.fiber, *path));
 }
 
-Answer remove_entry(Call& call, const DiskPath& path, bool must_be_folder) {
+CallResult remove_entry(Call& call, const DiskPath& path, bool must_be_folder) {
     if (!path || is_folder(call, *path) != must_be_folder) return kExecute;
-    const Answer answer = execute_if(call.fiber.host().disk().unlink(call.fiber, *path));
-    if (answer == kExecute) call.guest.files.erase(inode_of(call, *path));
-    return answer;
+    const CallResult response = execute_if(call.fiber.host().disk().unlink(call.fiber, *path));
+    if (response == kExecute) call.guest.files.erase(inode_of(call, *path));
+    return response;
 }
 
-Answer rename_entry(Call& call, const DiskPath& from, const DiskPath& to) {
+CallResult rename_entry(Call& call, const DiskPath& from, const DiskPath& to) {
     if (!from || !to) return from || to ? -EXDEV : kExecute;
-    const Answer answer = execute_if(call.fiber.host().disk().rename(call.fiber, *from, *to));
-    if (answer == kExecute && from != to) call.guest.files.erase(inode_of(call, *to));
-    return answer;
+    const CallResult response = execute_if(call.fiber.host().disk().rename(call.fiber, *from, *to));
+    if (response == kExecute && from != to) call.guest.files.erase(inode_of(call, *to));
+    return response;
 }
 
-Answer truncate_file(Call& call) {
+CallResult truncate_file(Call& call) {
     const OpenFile file(call, call[0]);
     if (!file.simulated) return kExecute;
-    if (const Answer failed = execute_if(file.simulated->truncate(call.fiber, call[1])))
+    if (const CallResult failed = execute_if(file.simulated->truncate(call.fiber, call[1])))
         return failed;
     const std::int64_t result = call.execute();
     file.touch(call);
@@ -145,7 +145,7 @@ Answer truncate_file(Call& call) {
 }
 
 // The real files are never synced, because only the simulated disk decides what is durable.
-Answer sync_file(Call& call) {
+CallResult sync_file(Call& call) {
     const OpenFile file(call, call[0]);
     if (file.simulated) return execute_if(file.simulated->sync(call.fiber)).value_or(0);
     const DiskPath path = on_disk(call, path_of_descriptor(call, call.as_int(0)));
@@ -155,7 +155,7 @@ Answer sync_file(Call& call) {
 
 /// Departs: Writes to a mapped file reach the simulated disk only in this call. A power loss
 /// therefore loses all later ones.
-Answer sync_mapping(Call& call) {
+CallResult sync_mapping(Call& call) {
     std::ifstream maps(call.memory.proc("maps"));
     for (std::string line; std::getline(maps, line);) {
         const std::int64_t end = std::strtoll(&line[line.find('-') + 1], nullptr, 16);
@@ -172,7 +172,7 @@ Answer sync_mapping(Call& call) {
 
 /// Chooses the address of a mapped file. The kernel's choice would depend on the file system, since
 /// only some align large files for huge pages. See also SupervisorOptions::separates_stacks.
-Answer map_file(Call& call) {
+CallResult map_file(Call& call) {
     constexpr std::int64_t kFirstAddress = 0x5000'0000'0000, kHugePage = 2 << 20;
     constexpr std::int64_t kFirstStack = 0x6000'0000'0000;
     const bool is_stack =
@@ -185,20 +185,20 @@ Answer map_file(Call& call) {
     return call.execute({{0, address}});
 }
 
-Answer describe_file_system(Call& call) {
+CallResult describe_file_system(Call& call) {
     if (!path_in(call, 0)) return kExecute;
     const sim::Disk& disk = call.fiber.host().disk();
-    struct statfs answer{};
-    answer.f_bsize = answer.f_frsize = 4096;
-    answer.f_blocks = static_cast<fsblkcnt_t>(disk.capacity_bytes() / 4096);
-    answer.f_bfree = answer.f_bavail = static_cast<fsblkcnt_t>(disk.free_bytes() / 4096);
-    call.memory.write(call[1], answer);
+    struct statfs response{};
+    response.f_bsize = response.f_frsize = 4096;
+    response.f_blocks = static_cast<fsblkcnt_t>(disk.capacity_bytes() / 4096);
+    response.f_bfree = response.f_bavail = static_cast<fsblkcnt_t>(disk.free_bytes() / 4096);
+    call.memory.write(call[1], response);
     return 0;
 }
 
 /// Sorts the entries that the call returns, because their order depends on the file system.
 /// Departs: A folder that needs several calls is sorted only within each call.
-Answer list_folder(Call& call) {
+CallResult list_folder(Call& call) {
     const std::int64_t size = call.execute();
     const std::string listed =
         call.memory.read_bytes(call[1], static_cast<std::size_t>(std::max(size, 0L)));
@@ -216,7 +216,7 @@ Answer list_folder(Call& call) {
     return size;
 }
 
-Answer reject_on_disk(Call& call, bool is_on_disk) {
+CallResult reject_on_disk(Call& call, bool is_on_disk) {
     return is_on_disk ? reject_call(call) : kExecute;
 }
 

@@ -20,36 +20,36 @@ timeval read_timeval(const Call& call, int clock) {
 }
 
 template <class Value>
-Answer give(Call& call, std::size_t argument, const Value& value, std::int64_t result = 0) {
+CallResult give(Call& call, std::size_t argument, const Value& value, std::int64_t result = 0) {
     call.memory.write(call[argument], value);
     return result;
 }
 
 // A program gets here only if it does not use the vDSO, or if it keeps reading the clock in a loop.
-Answer give_clock(Call& call) {
+CallResult give_clock(Call& call) {
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
     return give(call, 1, to_timespec(read_clock(call.fiber, call.as_int(0))));
 }
 
-Answer give_seconds(Call& call) {
+CallResult give_seconds(Call& call) {
     const std::int64_t seconds = read_timeval(call, CLOCK_REALTIME).tv_sec;
     return give(call, 0, seconds, seconds);
 }
 
-Answer give_usage(Call& call) {
+CallResult give_usage(Call& call) {
     rusage usage{};
     usage.ru_utime = read_timeval(call, CLOCK_PROCESS_CPUTIME_ID);
     return give(call, 1, usage);
 }
 
-Answer give_ticks(Call& call) {
+CallResult give_ticks(Call& call) {
     const auto ticks = [&](int clock) {
         return read_clock(call.fiber, clock) / sim::Duration::milliseconds(10);
     };
     return give(call, 0, tms{ticks(CLOCK_PROCESS_CPUTIME_ID), 0, 0, 0}, ticks(CLOCK_MONOTONIC));
 }
 
-Answer give_memory(Call& call) {
+CallResult give_memory(Call& call) {
     struct sysinfo machine{};
     machine.uptime = read_timeval(call, CLOCK_BOOTTIME).tv_sec;
     machine.totalram = machine.freeram = 8;
@@ -57,19 +57,19 @@ Answer give_memory(Call& call) {
     return give(call, 0, machine);
 }
 
-Answer give_processor(Call& call) {
+CallResult give_processor(Call& call) {
     call.memory.write(call[0], 0);
     return give(call, 1, 0);
 }
 
 /// Programs probe for these calls, and do without them.
-Answer pretend_missing(Call&) {
+CallResult pretend_missing(Call&) {
     return -ENOSYS;
 }
 
 }  // namespace
 
-Answer give_random_bytes(Call& call, std::int64_t address, std::int64_t size) {
+CallResult give_random_bytes(Call& call, std::int64_t address, std::int64_t size) {
     std::string bytes(static_cast<std::size_t>(std::clamp<std::int64_t>(size, 0, 1 << 25)), '\0');
     for (char& each : bytes) each = static_cast<char>(call.guest.entropy.next());
     call.memory.write_bytes(address, bytes);
@@ -87,7 +87,7 @@ std::vector<CallRow> machine_calls() {
         {318, "getrandom", [](Call& call) { return give_random_bytes(call, call[0], call[1]); }},
         {99, "sysinfo", give_memory},
         {204, "sched_getaffinity", [](Call& call) { return give(call, 2, 1L, 8); }},
-        {203, "sched_setaffinity", [](Call&) { return Answer(0); }},
+        {203, "sched_setaffinity", [](Call&) { return CallResult(0); }},
         {309, "getcpu", give_processor},
         {334, "rseq", pretend_missing},
         {425, "io_uring_setup", pretend_missing},

@@ -18,13 +18,13 @@ namespace {
 /// The kernel's ERESTARTSYS. The signal's handler decides whether the call fails or is repeated.
 constexpr std::int64_t kRestartAfterSignal = -512;
 
-Answer wait_for_child(Call& call, std::size_t flags, bool returns_id) {
+CallResult wait_for_child(Call& call, std::size_t flags, bool returns_id) {
     if ((call[flags] & WNOHANG) != 0) return kExecute;
     const std::int64_t result = call.execute({{flags, call[flags] | WNOHANG}});
     if (result != 0 || (!returns_id && call.memory.read<siginfo_t>(call[2]).si_pid != 0))
         return result;
     const auto ended = [&] {
-        return std::ranges::count(call.guest.processes, true, &Process::has_ended);
+        return std::ranges::count(call.guest.processes, true, &GuestProcess::has_ended);
     };
     const Waited waited =
         call.wait(sim::Deadline::never(), [&, before = ended()] { return ended() > before; });
@@ -33,9 +33,9 @@ Answer wait_for_child(Call& call, std::size_t flags, bool returns_id) {
 
 // The ids in the call belong to the program's PID namespace. It is simpler to look at all
 // processes afterwards than to translate them.
-Answer send_signal(Call& call, std::size_t signal) {
+CallResult send_signal(Call& call, std::size_t signal) {
     const std::int64_t result = call.execute();
-    for (Process& process : call.guest.processes) {
+    for (GuestProcess& process : call.guest.processes) {
         if (call.as_int(signal) != SIGKILL || process.has_ended) continue;
         const auto status = os::read_whole_file(process.threads.front().tracee.proc("status"));
         const auto pending =
@@ -46,7 +46,7 @@ Answer send_signal(Call& call, std::size_t signal) {
     return result;
 }
 
-Answer start_other_program(Call& call) {
+CallResult start_other_program(Call& call) {
     if (call.thread.process.living_threads() == 1) return kExecute;
     if (call.memory.id() == call.thread.process.id) {
         call.memory.expect_exec();
@@ -56,7 +56,7 @@ Answer start_other_program(Call& call) {
     return -ENOSYS;
 }
 
-Answer note_name_of_thread(Call& call) {
+CallResult note_name_of_thread(Call& call) {
     if (call.as_int(0) != PR_SET_NAME) return kExecute;
     std::string name = call.memory.read_bytes(call[1], 15).c_str();
     std::ranges::replace_if(

@@ -61,7 +61,7 @@ void give_address(Call& call, const sockaddr_in& address, socklen_t room) {
     call.memory.write(call[2], socklen_t{sizeof address});
 }
 
-Answer open_socket(Call& call) {
+CallResult open_socket(Call& call) {
     if (call.as_int(0) == AF_INET6) return -EAFNOSUPPORT;
     const int type = call.as_int(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (call.as_int(0) != AF_INET || type != SOCK_STREAM) return kExecute;
@@ -84,8 +84,8 @@ std::string socket_file_in(const Call& call) {
 }
 
 /// Handles a call of connect() for a socket that does not stand for a TCP socket.
-Answer connect_other_socket(Call& call, const os::OwnedDescriptor& socket,
-                            const sockaddr_in& address) {
+CallResult connect_other_socket(Call& call, const os::OwnedDescriptor& socket,
+                                const sockaddr_in& address) {
     Supervisor& supervisor = call.guest.supervisor;
     if (!supervisor.options.tracks_connections) return kExecute;
     // Pretend that the name server can be reached, so that the program sends its query.
@@ -112,7 +112,7 @@ void label_connection(Guest& guest, const os::OwnedDescriptor& socket) {
     static_cast<void>(bind(socket.get(), reinterpret_cast<sockaddr*>(&name), sizeof name));
 }
 
-Answer bind_to_file(Call& call) {
+CallResult bind_to_file(Call& call) {
     call.guest.supervisor.socket_files.insert(socket_file_in(call));
     const auto address = call.memory.read<sockaddr_in>(call[1]);
     const os::OwnedDescriptor socket = call.duplicate(call[0]);
@@ -126,7 +126,7 @@ Answer bind_to_file(Call& call) {
     return -os::bind_socket(socket, file, port);
 }
 
-Answer connect_to_file(Call& call) {
+CallResult connect_to_file(Call& call) {
     const auto address = call.memory.read<sockaddr_in>(call[1]);
     const os::OwnedDescriptor socket = call.duplicate(call[0]);
     if (address.sin_family != AF_INET || !is_unix_socket(socket))
@@ -153,7 +153,7 @@ Answer connect_to_file(Call& call) {
     return error == ENOENT || error == EAGAIN ? -ECONNREFUSED : -error;
 }
 
-Answer accept_connection(Call& call) {
+CallResult accept_connection(Call& call) {
     const os::OwnedDescriptor listener = call.duplicate(call[0]);
     if (!call.await_descriptor(listener, POLLIN)) return -EAGAIN;
     if (call[1] == 0 || !address_of(call, listener, getsockname)) return kExecute;
@@ -164,7 +164,7 @@ Answer accept_connection(Call& call) {
     return accepted;
 }
 
-Answer name_end(Call& call, NameOfEnd end, NameOfEnd other_end) {
+CallResult name_end(Call& call, NameOfEnd end, NameOfEnd other_end) {
     const os::OwnedDescriptor socket = call.duplicate(call[0]);
     auto address = address_of(call, socket, end);
     if (!address && address_of(call, socket, other_end)) address = loopback_with(kFirstChosenPort);
@@ -177,7 +177,7 @@ bool is_option_of_tcp(const Call& call) {
     return call.as_int(1) != SOL_SOCKET || call.as_int(2) == SO_REUSEPORT;
 }
 
-Answer get_option(Call& call) {
+CallResult get_option(Call& call) {
     if (!is_option_of_tcp(call)) return kExecute;
     const socklen_t size = std::min(call.memory.read<socklen_t>(call[4]), 1024U);
     call.memory.write_bytes(call[3], std::string(size, '\0'));

@@ -57,7 +57,7 @@ std::int64_t position_of(const OpenFile& file, std::int64_t offset) {
 }
 
 /// Lets the simulated disk delay or reject a read. The bytes come from the real file.
-Answer rehearse_read(Call& call, const OpenFile& file, std::int64_t offset, std::int64_t size) {
+CallResult rehearse_read(Call& call, const OpenFile& file, std::int64_t offset, std::int64_t size) {
     if (!file.simulated) return kExecute;
     std::vector<std::byte> ignored(
         static_cast<std::size_t>(std::clamp(size, 0L, file.status.st_size)));
@@ -65,7 +65,7 @@ Answer rehearse_read(Call& call, const OpenFile& file, std::int64_t offset, std:
     return read ? kExecute : failure_of(read.error());
 }
 
-Answer read_from(Call& call, const Transfer& transfer) {
+CallResult read_from(Call& call, const Transfer& transfer) {
     const OpenFile file(call, call[0]);
     const dev_t device = S_ISCHR(file.status.st_mode) ? file.status.st_rdev : 0;
     const bool is_random = device == makedev(1, 8) || device == makedev(1, 9);
@@ -80,7 +80,7 @@ Answer read_from(Call& call, const Transfer& transfer) {
 
 /// Departs: A blocking write returns as soon as the pipe or socket is full, as it does after a
 /// signal.
-Answer write_to_stream(Call& call, const OpenFile& file) {
+CallResult write_to_stream(Call& call, const OpenFile& file) {
     const int flags = fcntl(file.copy.get(), F_GETFL);
     if ((flags & O_NONBLOCK) != 0) return kExecute;
     if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
@@ -90,7 +90,7 @@ Answer write_to_stream(Call& call, const OpenFile& file) {
     return result == -EAGAIN ? call.repeat() : result;
 }
 
-Answer write_to(Call& call, const Transfer& transfer) {
+CallResult write_to(Call& call, const Transfer& transfer) {
     for (const Buffer& each : transfer.buffers)
         call.written += call.memory.read_bytes(each.address, static_cast<std::size_t>(each.size));
     const OpenFile file(call, call[0]);
@@ -110,11 +110,11 @@ Answer write_to(Call& call, const Transfer& transfer) {
     return done ? result : failure_of(done.error());
 }
 
-Answer send_file(Call& call) {
+CallResult send_file(Call& call) {
     const OpenFile to(call, call[0]);
     if (to.simulated) return -EINVAL;  // Programs then copy the bytes themselves.
     const std::int64_t offset = call[2] != 0 ? call.memory.read<std::int64_t>(call[2]) : -1;
-    if (const Answer failed = rehearse_read(call, OpenFile(call, call[1]), offset, call[3]))
+    if (const CallResult failed = rehearse_read(call, OpenFile(call, call[1]), offset, call[3]))
         return failed;
     return can_block(to, {}) ? write_to_stream(call, to) : kExecute;
 }

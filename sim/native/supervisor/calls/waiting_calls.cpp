@@ -34,25 +34,25 @@ sim::Deadline deadline_in_ms(const Call& call, std::size_t argument) {
     return ms < 0 ? sim::Deadline::never() : call.fiber.after(sim::Duration::milliseconds(ms));
 }
 
-Answer sleep_until(Call& call, sim::Deadline deadline, std::int64_t remainder = 0) {
+CallResult sleep_until(Call& call, sim::Deadline deadline, std::int64_t remainder = 0) {
     if (call.wait(deadline, [] { return false; }) == Waited::kTimedOut) return 0;
     const sim::Duration left = deadline.instant() - call.fiber.now();
     call.memory.write(remainder, to_timespec(std::max(left, sim::Duration::zero())));
     return -EINTR;
 }
 
-Answer yield_processor(Call& call) {
+CallResult yield_processor(Call& call) {
     sleep_until(call, call.fiber.after(sim::Duration::zero()));
     return 0;
 }
 
-Answer sleep_on_clock(Call& call) {
+CallResult sleep_on_clock(Call& call) {
     if ((call[1] & TIMER_ABSTIME) == 0)
         return sleep_until(call, deadline_at(call, call[2]), call[3]);
     return sleep_until(call, deadline_at(call, call[2], call.as_int(0)));
 }
 
-Answer wait_on_futex(Call& call, sim::Deadline deadline) {
+CallResult wait_on_futex(Call& call, sim::Deadline deadline) {
     const auto expected = static_cast<std::uint32_t>(call[2]);
     if (call.memory.read<std::uint32_t>(call[0]) != expected) return -EAGAIN;
     std::vector<FutexWaiter>& waiters = call.thread.process.futex_waiters;
@@ -64,7 +64,7 @@ Answer wait_on_futex(Call& call, sim::Deadline deadline) {
     return waited == Waited::kReady ? 0 : waited == Waited::kTimedOut ? -ETIMEDOUT : -EINTR;
 }
 
-Answer wake_futex(Call& call, int most) {
+CallResult wake_futex(Call& call, int most) {
     int woken = 0;
     std::erase_if(call.thread.process.futex_waiters, [&](const FutexWaiter& each) {
         if (each.address != call[0] || woken >= most) return false;
@@ -72,14 +72,14 @@ Answer wake_futex(Call& call, int most) {
         return ++woken > 0;
     });
     if (woken == 0 && (call[1] & FUTEX_PRIVATE_FLAG) == 0) {
-        for (Process& process : call.guest.processes) wake_changed_futexes(process);
+        for (GuestProcess& process : call.guest.processes) wake_changed_futexes(process);
     }
     return woken;
 }
 
 // A program must expect spurious wake-ups. Bit sets are therefore ignored, and a requeue simply
 // wakes all waiters.
-Answer use_futex(Call& call) {
+CallResult use_futex(Call& call) {
     const int clock = (call[1] & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     switch (call.as_int(1) & FUTEX_CMD_MASK) {
         case FUTEX_WAIT: return wait_on_futex(call, deadline_at(call, call[3]));
@@ -98,14 +98,14 @@ Answer use_futex(Call& call) {
 // In the next three functions, the real call runs if a descriptor is ready or a signal is pending,
 // because it then returns at once.
 
-Answer wait_in_epoll(Call& call, sim::Deadline deadline, std::int64_t mask) {
+CallResult wait_in_epoll(Call& call, sim::Deadline deadline, std::int64_t mask) {
     const Waited waited = call.wait(deadline, {{call.as_int(0), POLLIN, 0}}, mask);
     return waited == Waited::kTimedOut ? 0 : kExecute;
 }
 
-Answer wait_in_poll(Call& call, sim::Deadline deadline, std::int64_t mask) {
-    constexpr std::int64_t kMostDescriptors = 4096;
-    if (call[1] < 0 || call[1] > kMostDescriptors) return -EINVAL;
+CallResult wait_in_poll(Call& call, sim::Deadline deadline, std::int64_t mask) {
+    constexpr std::int64_t kMaxDescriptors = 4096;
+    if (call[1] < 0 || call[1] > kMaxDescriptors) return -EINVAL;
     std::vector<pollfd> all;
     for (std::int64_t i = 0; i < call[1]; ++i)
         all.push_back(call.memory.read<pollfd>(call[0] + 8 * i));
@@ -117,7 +117,7 @@ Answer wait_in_poll(Call& call, sim::Deadline deadline, std::int64_t mask) {
     return 0;
 }
 
-Answer wait_in_select(Call& call, std::int64_t unit, std::int64_t mask) {
+CallResult wait_in_select(Call& call, std::int64_t unit, std::int64_t mask) {
     const int count = std::clamp(call.as_int(0), 0, FD_SETSIZE);
     const auto bytes = static_cast<std::size_t>(count + 63) / 64 * 8;
     constexpr short kEvents[] = {POLLIN, POLLOUT, POLLPRI};
@@ -139,7 +139,7 @@ Answer wait_in_select(Call& call, std::int64_t unit, std::int64_t mask) {
     return 0;
 }
 
-Answer wait_for_signal(Call& call, std::int64_t mask) {
+CallResult wait_for_signal(Call& call, std::int64_t mask) {
     call.wait(sim::Deadline::never(), [] { return false; }, mask);
     return kExecute;
 }

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -12,12 +12,12 @@ namespace {
 class UncleanElections : public testing::Test {
 protected:
     static RunConfig setup(bool unclean) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.topics[0].unclean_leader_election = unclean;
         return setup;
     }
     /// Broker 2 leads in epoch 1 though it lacks record 1.
-    static void elect_uncleanly(ToldTrial& trial) {
+    static void elect_uncleanly(ScriptedTrial& trial) {
         trial.begin();
         trial.write(0);
         trial.decide({.isr = {1}});
@@ -29,7 +29,7 @@ protected:
 };
 
 TEST_F(UncleanElections, an_unclean_election_explains_what_the_new_leader_lacks) {
-    ToldTrial trial(setup(true));
+    ScriptedTrial trial(setup(true));
     elect_uncleanly(trial);
     EXPECT_EQ(trial.caveats_of_loss(1), "unclean-leader-election");
     EXPECT_EQ(trial.caveats_of_loss(1, 1), "unclean-leader-election");
@@ -39,7 +39,7 @@ TEST_F(UncleanElections, an_unclean_election_explains_what_the_new_leader_lacks)
 }
 
 TEST_F(UncleanElections, an_election_explains_no_loss_if_unclean_elections_are_disabled) {
-    ToldTrial trial(setup(false));
+    ScriptedTrial trial(setup(false));
     elect_uncleanly(trial);
     EXPECT_EQ(trial.caveats_of_loss(1), "");
     EXPECT_EQ(trial.status(Property::kLeaderCompleteness), "violated*");
@@ -49,14 +49,14 @@ TEST_F(UncleanElections, an_internal_topic_has_the_setting_of_the_brokers) {
     for (const bool is_enabled : {false, true}) {
         RunConfig config = setup(true);
         config.cluster.may_elect_uncleanly = is_enabled;
-        ToldTrial trial(config);
+        ScriptedTrial trial(config);
         EXPECT_EQ(trial.judge().run_state().may_elect_uncleanly("__consumer_offsets-0"),
                   is_enabled);
     }
 }
 
 TEST_F(UncleanElections, unclean_elections_may_be_switched_on_later) {
-    ToldTrial trial(setup(false));
+    ScriptedTrial trial(setup(false));
     trial.tell("broker-3", model::ConfigChanged{.controller = 3,
                                                 .epoch = 1,
                                                 .offset = 100,
@@ -69,7 +69,7 @@ TEST_F(UncleanElections, unclean_elections_may_be_switched_on_later) {
 }
 
 TEST_F(UncleanElections, unclean_elections_of_another_topic_do_not_count) {
-    ToldTrial trial(setup(false));
+    ScriptedTrial trial(setup(false));
     trial.tell("broker-3", model::ConfigChanged{.controller = 3,
                                                 .epoch = 1,
                                                 .offset = 100,
@@ -82,15 +82,15 @@ TEST_F(UncleanElections, unclean_elections_of_another_topic_do_not_count) {
 }
 
 TEST(Losses, an_allowed_loss_of_records_does_not_let_a_reader_step_back) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.assign("consumer-1", 0);
     trial.write(0);
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 0);
     trial.elect(2, 1);
     ASSERT_EQ(trial.caveats_of_loss(0), "all-replicas-lose-data");
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     EXPECT_EQ(trial.status(Property::kOrderPartition), "violated*");
 }
 
@@ -102,7 +102,7 @@ protected:
         trial.write(0);
         for (const std::int32_t broker : {1, 2, 3}) trial.lose_from(broker, 0);
         lost_at = trial.elect(2, 1);
-        trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ToldTrial::kTopicId});
+        trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ScriptedTrial::kTopicId});
         trial.use_topic("second-id");
         trial.begin();
     }
@@ -110,7 +110,7 @@ protected:
         return trial.caveats(Anomaly::kLostWrite, {"orders-0", Range::of(0), Range::of(0)}, at);
     }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
     sim::EventId lost_at{0};
 };
 

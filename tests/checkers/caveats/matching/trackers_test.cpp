@@ -5,12 +5,13 @@
 
 #include "checkers/caveats/trackers/stale_end_offsets.h"
 #include "checkers/caveats/trackers/stale_partition_counts.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
 
-sim::EventId answer_worker(ToldTrial& trial, std::string_view broker, std::string_view api) {
+sim::EventId respond_to_worker(ScriptedTrial& trial, std::string_view broker,
+                               std::string_view api) {
     return trial.tell(broker, model::MessageSent{.api = api,
                                                  .side = model::MessageSide::kResponse,
                                                  .peer = trial.host("producer-1"),
@@ -19,13 +20,13 @@ sim::EventId answer_worker(ToldTrial& trial, std::string_view broker, std::strin
                                                  .error = std::nullopt});
 }
 
-TEST(StaleAnswers, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
-    ToldTrial trial;
+TEST(StaleResponses, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
+    ScriptedTrial trial;
     StaleEndOffsets tracker(trial.trace(), trial.judge().run_state().partition_history());
     const Tap tap(trial, tracker);
     trial.begin();
     const auto is_stale = [&](std::string_view broker) {
-        const sim::EventId sent = answer_worker(trial, broker, "ListOffsets");
+        const sim::EventId sent = respond_to_worker(trial, broker, "ListOffsets");
         const auto find = [&](std::string_view client, sim::EventId to) {
             return tracker.find(trial.host(client), "orders", sim::EventId(0), to);
         };
@@ -39,13 +40,13 @@ TEST(StaleAnswers, only_the_end_offset_of_a_replaced_leader_may_be_stale) {
     EXPECT_TRUE(is_stale("broker-1"));
 }
 
-TEST(StaleAnswers, only_a_broker_that_lacks_added_partitions_makes_a_worker_miss_results) {
-    ToldTrial trial;
+TEST(StaleResponses, only_a_broker_that_lacks_added_partitions_makes_a_worker_miss_results) {
+    ScriptedTrial trial;
     StalePartitionCounts tracker;
     const Tap tap(trial, tracker);
     trial.begin();
     const auto is_stale = [&](std::string_view broker) {
-        answer_worker(trial, broker, "Metadata");
+        respond_to_worker(trial, broker, "Metadata");
         return tracker.has_reached(trial.host("producer-1"), "orders", kEndOfRun);
     };
     model::MetadataApplied first_record{};

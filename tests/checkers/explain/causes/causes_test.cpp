@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -19,11 +19,11 @@ std::vector<std::string> roles_of(const PropertyVerdict& verdict) {
     return roles;
 }
 
-sim::EventId truncate_to_high_watermark(ToldTrial& trial, std::int32_t broker) {
+sim::EventId truncate_to_high_watermark(ScriptedTrial& trial, std::int32_t broker) {
     const sim::EventId decided =
         trial.tell("broker-" + std::to_string(broker),
                    model::TruncationDecided{.broker = model::BrokerId(broker),
-                                            .topic_id = ToldTrial::kTopicId,
+                                            .topic_id = ScriptedTrial::kTopicId,
                                             .leader_epoch = model::LeaderEpoch(0),
                                             .to = model::Offset(2),
                                             .log_end = model::Offset(3),
@@ -34,7 +34,7 @@ sim::EventId truncate_to_high_watermark(ToldTrial& trial, std::int32_t broker) {
 }
 
 TEST(Causes, later_truncations_do_not_hide_the_one_that_lost_the_record) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     const sim::EventId cause = truncate_to_high_watermark(trial, 2);
@@ -59,15 +59,15 @@ TEST(Causes, a_truncation_that_is_the_violation_is_not_hidden_by_earlier_precurs
 
 /// Returns the roles for a leader that commits a record without broker 2, after it has asked to
 /// remove it from the ISR.
-std::vector<std::string> commit_without_broker_2(bool is_refused) {
-    ToldTrial trial;
+std::vector<std::string> commit_without_broker_2(bool is_rejected) {
+    ScriptedTrial trial;
     trial.begin();
     trial.propose(1, 0, {1, 3});
-    if (is_refused) {
+    if (is_rejected) {
         trial.tell("broker-1",
                    model::IsrChangeReverted{
                        .broker = model::BrokerId(1),
-                       .topic_id = ToldTrial::kTopicId,
+                       .topic_id = ScriptedTrial::kTopicId,
                        .leader_epoch = model::LeaderEpoch(0),
                        .partition_epoch = model::PartitionEpoch(0),
                        .isr = {model::BrokerId(1), model::BrokerId(2), model::BrokerId(3)},
@@ -83,10 +83,10 @@ TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
 }
 
 TEST(Causes, a_deleted_topic_does_not_explain_a_violation_in_its_successor) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
-    trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ToldTrial::kTopicId});
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ScriptedTrial::kTopicId});
     trial.use_topic("second-id");
     trial.begin();
     trial.append(1, 0, 0);
@@ -97,7 +97,7 @@ TEST(Causes, a_deleted_topic_does_not_explain_a_violation_in_its_successor) {
 
 /// Returns the causes of a restart that loses the only record of the metadata log.
 std::vector<CausalEvent> lose_committed_metadata(bool is_synced) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     MetadataCauses causes(trial.trace());
     Tap tap(trial, causes);
     const char* log = kMetadataLabel.data();
@@ -120,7 +120,7 @@ TEST(Causes, a_commit_is_a_cause_of_lost_metadata_only_if_it_came_before_the_syn
 }
 
 TEST(Causes, a_later_violation_without_precursors_shows_the_first_one) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.write(0, 1, 0, {1, 3});
     trial.elect(2, 1);

@@ -96,11 +96,11 @@ TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_ex
     script.end_send(0, SendOutcome::kFail, std::nullopt, "MESSAGE_TOO_LARGE");
     script.final_read(0, 0, {});
     const Verdict& verdict = script.finish();
-    const ImpactTotal* refused = impact_in(verdict.run_impact, Impact::kRefused);
-    ASSERT_TRUE(refused);
-    EXPECT_EQ(refused->records, 1);
+    const ImpactTotal* rejected = impact_in(verdict.run_impact, Impact::kRefused);
+    ASSERT_TRUE(rejected);
+    EXPECT_EQ(rejected->records, 1);
     EXPECT_EQ(
-        refused->sentence,
+        rejected->sentence,
         "producer-1 got the error MESSAGE_TOO_LARGE: the records exceed max.request.size=1048576");
     EXPECT_EQ(verdict.advice.front().key, "max.request.size");
 }

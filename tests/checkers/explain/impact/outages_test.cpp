@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "checkers/explain/impact/latencies.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -15,7 +15,7 @@ namespace {
 using namespace sim::literals;
 
 TEST(Outages, a_partition_whose_leader_never_fails_has_no_outage) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.wait(5_s);
     trial.write(0);
@@ -23,7 +23,7 @@ TEST(Outages, a_partition_whose_leader_never_fails_has_no_outage) {
 }
 
 TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.wait(5_s);
     trial.fault();
@@ -44,7 +44,7 @@ TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
 }
 
 TEST(Outages, a_paused_leader_is_none_and_an_outage_may_last_to_the_end) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     trial.pause("broker-1");
@@ -59,18 +59,18 @@ TEST(Outages, a_paused_leader_is_none_and_an_outage_may_last_to_the_end) {
 }
 
 TEST(Outages, too_few_replicas_in_sync_are_measured_apart) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     const auto isr = [&](std::vector<model::BrokerId> brokers) {
         trial.tell("broker-1", model::IsrCommitted{.broker = model::BrokerId(1),
-                                                   .topic_id = ToldTrial::kTopicId,
+                                                   .topic_id = ScriptedTrial::kTopicId,
                                                    .leader_epoch = model::LeaderEpoch(0),
                                                    .partition_epoch = model::PartitionEpoch(1),
                                                    .isr = std::move(brokers),
                                                    .source = model::IsrSource::kAlterPartition});
     };
     trial.tell("broker-1", model::MinIsrChanged{.broker = model::BrokerId(1),
-                                                .topic_id = ToldTrial::kTopicId,
+                                                .topic_id = ScriptedTrial::kTopicId,
                                                 .leader_epoch = model::LeaderEpoch(0),
                                                 .from = 1,
                                                 .to = 2});
@@ -85,7 +85,7 @@ TEST(Outages, too_few_replicas_in_sync_are_measured_apart) {
 }
 
 TEST(Outages, an_unclean_election_is_counted_as_such) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     trial.crash("broker-1");
@@ -95,7 +95,7 @@ TEST(Outages, an_unclean_election_is_counted_as_such) {
 }
 
 TEST(Outages, a_leader_whose_high_watermark_stands_still_names_the_follower_that_is_down) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     trial.crash("broker-2");
@@ -114,7 +114,7 @@ TEST(Outages, a_leader_whose_high_watermark_stands_still_names_the_follower_that
 }
 
 TEST(Outages, a_controller_without_a_majority_is_none_and_a_quick_failover_is_no_outage) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     const auto activate = [&](std::int32_t id) {
         trial.tell(
             "broker-" + std::to_string(id),
@@ -137,7 +137,7 @@ TEST(Outages, a_controller_without_a_majority_is_none_and_a_quick_failover_is_no
 }
 
 TEST(Outages, sends_that_fail_one_after_another_are_one_wait_of_their_producer) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     trial.crash("broker-1");
@@ -160,7 +160,7 @@ TEST(Outages, sends_that_fail_one_after_another_are_one_wait_of_their_producer) 
 }
 
 TEST(Outages, slow_sends_are_no_outage_while_some_are_acknowledged_nor_after_a_crash) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     for (std::int64_t n = 0; n < 10; ++n) trial.invoke(n);
@@ -175,7 +175,7 @@ TEST(Outages, slow_sends_are_no_outage_while_some_are_acknowledged_nor_after_a_c
 }
 
 TEST(Outages, a_reader_waits_from_the_acknowledgement_of_a_record_until_it_gets_one) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.assign("consumer-1", 0);
     trial.fault();
@@ -184,10 +184,10 @@ TEST(Outages, a_reader_waits_from_the_acknowledgement_of_a_record_until_it_gets_
     trial.write(0);
     trial.wait(4_s);
     trial.resume("consumer-1");
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     trial.wait(30_s);
     trial.assign("consumer-1", 0);  // A record that it gets again has not waited.
-    trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+    trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
     trial.read({0}, 1);
     const auto& wait = trial.finish().run_impact.longest_read_outage;
     ASSERT_TRUE(wait);
@@ -198,7 +198,7 @@ TEST(Outages, a_reader_waits_from_the_acknowledgement_of_a_record_until_it_gets_
 
 TEST(Outages, a_record_that_is_never_read_waits_to_the_end_unless_it_was_lost) {
     for (const bool is_lost : {false, true}) {
-        ToldTrial trial;
+        ScriptedTrial trial;
         trial.begin();
         trial.assign("consumer-1", 0);
         trial.fault();
@@ -222,7 +222,7 @@ TEST(Outages, a_record_that_is_never_read_waits_to_the_end_unless_it_was_lost) {
 }
 
 TEST(Outages, the_latency_of_sends_is_told_before_during_and_after_the_faults) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     auto send = [&, n = 0](sim::Duration took) mutable {
         trial.invoke(n);

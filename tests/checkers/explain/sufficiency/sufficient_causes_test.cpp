@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -16,7 +16,7 @@ namespace {
 using namespace sim::literals;
 
 RunConfig with_known_timing() {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.is_timing_known = true;
     setup.producers.push_back({.name = "producer-2", .transactional_id = "pay"});
     setup.value_of = [](KeyOwner, std::string_view, std::string_view key) {
@@ -31,9 +31,9 @@ RunConfig with_known_timing() {
 }
 
 /// A trial whose cluster has started, and has been calm for some seconds.
-class CalmTrial : public ToldTrial {
+class CalmTrial : public ScriptedTrial {
 public:
-    explicit CalmTrial(RunConfig setup = with_known_timing()) : ToldTrial(std::move(setup)) {
+    explicit CalmTrial(RunConfig setup = with_known_timing()) : ScriptedTrial(std::move(setup)) {
         begin();
         wait(5_s);
     }
@@ -86,10 +86,10 @@ public:
         for (const Findings& findings : judge().findings()) {
             if (findings.property != property) continue;
             for (const Violation& each : findings.violations) {
-                PropertyVerdict told;
-                each.describe(told);
-                if (std::string_view(told.summary).find(words) != std::string::npos)
-                    all += told.summary;
+                PropertyVerdict script;
+                each.describe(script);
+                if (std::string_view(script.summary).find(words) != std::string::npos)
+                    all += script.summary;
             }
         }
         return all;
@@ -157,7 +157,7 @@ TEST(StallsExplained, a_follower_that_has_restarted_may_hold_up_writes_until_it_
         if (is_in_sync) {
             using model::BrokerId;
             trial.tell("broker-1", model::IsrCommitted{BrokerId(1),
-                                                       ToldTrial::kTopicId,
+                                                       ScriptedTrial::kTopicId,
                                                        model::LeaderEpoch(0),
                                                        model::PartitionEpoch(2),
                                                        {BrokerId(1), BrokerId(2), BrokerId(3)},
@@ -181,7 +181,7 @@ TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_only_with_zookeeper
         CalmTrial trial(setup);
         trial.fault("shut_down", "broker-3");
         trial.tell("broker-1", model::IsrChangeReverted{BrokerId(1),
-                                                        ToldTrial::kTopicId,
+                                                        ScriptedTrial::kTopicId,
                                                         model::LeaderEpoch(0),
                                                         model::PartitionEpoch(0),
                                                         {BrokerId(1), BrokerId(2)},
@@ -216,7 +216,7 @@ TEST(StallsExplained, a_consumer_must_receive_an_acknowledged_record_soon) {
         trial.assign("consumer-1", 0);
         trial.write(0);
         trial.wait(length);
-        trial.deliver("consumer-1", 0, ToldTrial::value_of(0));
+        trial.deliver("consumer-1", 0, ScriptedTrial::value_of(0));
         EXPECT_EQ(trial.late().starts_with("consumer-1 could not read orders-0"), length == 5_s);
     }
 }
@@ -335,7 +335,7 @@ TEST(SettingsInForce, a_leader_must_use_the_new_minimum_of_in_sync_replicas) {
         CalmTrial trial;
         trial.alter("min.insync.replicas", "3");
         if (obeys) {
-            trial.tell("broker-1", model::MinIsrChanged{model::BrokerId(1), ToldTrial::kTopicId,
+            trial.tell("broker-1", model::MinIsrChanged{model::BrokerId(1), ScriptedTrial::kTopicId,
                                                         model::LeaderEpoch(0), 2, 3});
         }
         trial.wait(5_s);
@@ -345,9 +345,9 @@ TEST(SettingsInForce, a_leader_must_use_the_new_minimum_of_in_sync_replicas) {
 
 TEST(SettingsInForce, a_former_leader_without_a_successor_need_not_use_the_new_minimum) {
     CalmTrial trial;
-    trial.tell("broker-1",
-               model::BecameFollower{model::BrokerId(1), ToldTrial::kTopicId, model::LeaderEpoch(1),
-                                     model::PartitionEpoch(1), std::nullopt, model::Offset(0)});
+    trial.tell("broker-1", model::BecameFollower{model::BrokerId(1), ScriptedTrial::kTopicId,
+                                                 model::LeaderEpoch(1), model::PartitionEpoch(1),
+                                                 std::nullopt, model::Offset(0)});
     trial.alter("min.insync.replicas", "3");
     trial.wait(5_s);
     EXPECT_EQ(trial.found(Property::kTimeoutsEnforced, "still led"), "");

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/facts.h"
+#include "sim/events.h"
 
 namespace assize::checkers {
 namespace {
@@ -21,11 +21,14 @@ protected:
         tell(sim::ProcessStarted{sim::HostId(7)});
     }
     template <class F>
-    void tell(const F& fact) {
+    void tell(const F& payload) {
         const sim::About about{};
-        const sim::Event event{
-            sim::EventId(1),   now,  sim::Emitter{sim::ProcessId(0), sim::IncarnationId(1)}, about,
-            sim::kFactKind<F>, &fact};
+        const sim::Event event{sim::EventId(1),
+                               now,
+                               sim::Emitter{sim::ProcessId(0), sim::IncarnationId(1)},
+                               about,
+                               sim::kEventKind<F>,
+                               &payload};
         settings.on_event(event);
     }
     void change(std::int64_t offset, const char* key, std::optional<std::string> value,

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -40,7 +40,7 @@ protected:
         return trackers.divergences.first_in("orders-0") != nullptr;
     }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 TEST_F(CompactedEpoch, hides_a_divergence_from_a_leader_that_never_got_its_begin) {
@@ -64,7 +64,7 @@ TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
 }
 
 TEST(DeletedEpoch, hides_a_divergence_from_the_deletion_on) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.write(0);
     trial.append(1, 1, 0);
@@ -75,7 +75,7 @@ TEST(DeletedEpoch, hides_a_divergence_from_the_deletion_on) {
     trial.delete_below(2, model::LogStartReason::kDeleteRecords);
     const sim::EventId deleted = trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1, 2}});
     trial.tell_log(
-        2, model::LogStartMoved{2, ToldTrial::kTopicId, 0, 2, model::LogStartReason::kLeader});
+        2, model::LogStartMoved{2, ScriptedTrial::kTopicId, 0, 2, model::LogStartReason::kLeader});
     trial.elect(2, 2, {2});
     const Scope scope{"orders-0", Range::of(1), Range::of(1)};
     EXPECT_EQ(trial.caveats(Anomaly::kLostWrite, scope, deleted), "deleted-epochs-hide-divergence");
@@ -83,7 +83,7 @@ TEST(DeletedEpoch, hides_a_divergence_from_the_deletion_on) {
 }
 
 RunConfig with_unclean_elections() {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.topics[0].unclean_leader_election = true;
     return setup;
 }
@@ -91,7 +91,7 @@ RunConfig with_unclean_elections() {
 /// Broker 1 has the records 0 to 2. Broker 3 copies those from `first` on, up to record 1, and
 /// wins an unclean election. Returns the begin of the loss.
 std::int64_t begin_of_loss_after_copy_from(std::int64_t first) {
-    ToldTrial trial(with_unclean_elections());
+    ScriptedTrial trial(with_unclean_elections());
     trial.begin();
     trial.decide({.isr = {1, 2}});
     for (const std::int64_t n : {0, 1, 2}) trial.write(n, 1, 0, {1, 2});
@@ -108,7 +108,7 @@ TEST(CompactedBeginning, does_not_widen_the_loss_of_logs_that_have_a_record_in_c
 }
 
 TEST(CompactedBeginning, may_hide_where_logs_without_a_common_record_differ) {
-    ToldTrial trial(with_unclean_elections());
+    ScriptedTrial trial(with_unclean_elections());
     trial.begin();
     trial.decide({.isr = {1, 2}});
     for (const std::int64_t n : {0, 1}) trial.write(n, 1, 0, {1, 2});

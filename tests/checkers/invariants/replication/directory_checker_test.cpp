@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/checkers/invariants/told.h"
+#include "tests/checkers/invariants/scripted_cluster.h"
 
 namespace assize::checkers {
 namespace {
@@ -13,65 +13,66 @@ using namespace model;
 class DirectoryCheckerTest : public testing::Test {
 protected:
     DirectoryCheckerTest() {
-        told.tell(
-            1, LogCreated{
-                   .broker = 1, .topic_id = Told::kTopicId, .log_start = 0, .path = "/a/orders-0"});
+        script.tell(1, LogCreated{.broker = 1,
+                                  .topic_id = ScriptedCluster::kTopicId,
+                                  .log_start = 0,
+                                  .path = "/a/orders-0"});
     }
     void fail(const char* directory) {
-        told.tell(1, LogDirectoryFailed{
-                         .broker = 1, .path = directory, .operation = "write", .error = "EIO"});
+        script.tell(1, LogDirectoryFailed{
+                           .broker = 1, .path = directory, .operation = "write", .error = "EIO"});
     }
     void follow() {
-        told.tell(1, BecameFollower{.broker = BrokerId(1),
-                                    .topic_id = Told::kTopicId,
-                                    .leader_epoch = LeaderEpoch(1),
-                                    .partition_epoch = PartitionEpoch(1),
-                                    .leader = BrokerId(2),
-                                    .log_end = Offset(0)});
+        script.tell(1, BecameFollower{.broker = BrokerId(1),
+                                      .topic_id = ScriptedCluster::kTopicId,
+                                      .leader_epoch = LeaderEpoch(1),
+                                      .partition_epoch = PartitionEpoch(1),
+                                      .leader = BrokerId(2),
+                                      .log_end = Offset(0)});
     }
-    Told told;
+    ScriptedCluster script;
 };
 
 TEST_F(DirectoryCheckerTest, a_replica_in_a_failed_directory_follows_nobody) {
     fail("/a");
-    told.wait(sim::Duration::milliseconds(1));
+    script.wait(sim::Duration::milliseconds(1));
     follow();
-    EXPECT_EQ(told.violated(), "failed_directory_is_offline");
+    EXPECT_EQ(script.violated(), "failed_directory_is_offline");
 }
 
 TEST_F(DirectoryCheckerTest, an_operation_in_flight_may_end_after_its_directory_failed) {
     fail("/a");
     follow();
-    EXPECT_EQ(told.violated(), "");
+    EXPECT_EQ(script.violated(), "");
 }
 
 TEST_F(DirectoryCheckerTest, replicas_in_other_directories_go_on) {
     fail("/b");
-    told.wait(sim::Duration::milliseconds(1));
+    script.wait(sim::Duration::milliseconds(1));
     follow();
-    EXPECT_EQ(told.violated(), "");
+    EXPECT_EQ(script.violated(), "");
 }
 
 TEST_F(DirectoryCheckerTest, after_a_restart_the_directory_is_tried_again) {
     fail("/a");
-    told.wait(sim::Duration::milliseconds(1));
-    told.crash(1);
-    told.start(1);
+    script.wait(sim::Duration::milliseconds(1));
+    script.crash(1);
+    script.start(1);
     follow();
-    EXPECT_EQ(told.violated(), "");
+    EXPECT_EQ(script.violated(), "");
 }
 
 TEST(DirectoryChecker, the_restart_of_a_broker_that_never_had_a_log_counts) {
-    Told told;
-    told.tell(1,
-              LogDirectoryFailed{.broker = 1, .path = "/a", .operation = "load", .error = "EIO"});
-    told.wait(sim::Duration::milliseconds(1));
-    told.crash(1);
-    told.start(1);
-    told.tell(1, LogCreated{1, Told::kTopicId, 0, "/a/orders-0"});
-    told.tell(1, BecameFollower{BrokerId(1), Told::kTopicId, LeaderEpoch(1), PartitionEpoch(1),
-                                BrokerId(2), Offset(0)});
-    EXPECT_EQ(told.violated(), "");
+    ScriptedCluster script;
+    script.tell(1,
+                LogDirectoryFailed{.broker = 1, .path = "/a", .operation = "load", .error = "EIO"});
+    script.wait(sim::Duration::milliseconds(1));
+    script.crash(1);
+    script.start(1);
+    script.tell(1, LogCreated{1, ScriptedCluster::kTopicId, 0, "/a/orders-0"});
+    script.tell(1, BecameFollower{BrokerId(1), ScriptedCluster::kTopicId, LeaderEpoch(1),
+                                  PartitionEpoch(1), BrokerId(2), Offset(0)});
+    EXPECT_EQ(script.violated(), "");
 }
 
 }  // namespace

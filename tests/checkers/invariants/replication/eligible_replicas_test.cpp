@@ -6,8 +6,8 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/invariants/invariant_table.h"
-#include "sim/facts.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "sim/events.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -20,7 +20,7 @@ protected:
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
     static RunConfig setup(std::int32_t min_isr) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.topics[0].min_insync_replicas = min_isr;
         setup.elr = true;
         return setup;
@@ -65,7 +65,7 @@ protected:
         trial.lead(1, 2, {1});
         return trial.judge().white_box().losses().losses().at(0).cause;
     }
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 TEST_F(EligibleLossTest, a_replica_that_stopped_in_order_rules_out_the_last_known_leader) {
@@ -126,7 +126,7 @@ protected:
         trial.elect(2, 1, {2});
         return trial.caveats_of_loss(0, 0);
     }
-    std::string caveats_without_leader(const ToldTrial::Brokers& elr) {
+    std::string caveats_without_leader(const ScriptedTrial::Brokers& elr) {
         trial.decide({.leader = std::nullopt,
                       .leader_epoch = 1,
                       .isr = {},
@@ -183,8 +183,8 @@ protected:
         trial.tell("broker-1", applied);
     }
     /// The ISR shrinks, broker 1 commits a record with it, and broker 2 is elected.
-    Loss::Cause elect_after_commit_with(const ToldTrial::Brokers& isr,
-                                        const ToldTrial::Brokers& elr) {
+    Loss::Cause elect_after_commit_with(const ScriptedTrial::Brokers& isr,
+                                        const ScriptedTrial::Brokers& elr) {
         trial.decide({.isr = isr, .elr = elr});
         trial.write(3, 1, 0, {1});
         trial.elect(2, 1, {2});
@@ -206,7 +206,7 @@ TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_min_isr_never_changed) {
 TEST_F(StaleMinIsrTest, an_elr_member_must_have_all_if_the_leader_knows_the_new_min_isr) {
     raise_min_isr();
     trial.tell("broker-1", model::MinIsrChanged{.broker = model::BrokerId(1),
-                                                .topic_id = ToldTrial::kTopicId,
+                                                .topic_id = ScriptedTrial::kTopicId,
                                                 .leader_epoch = model::LeaderEpoch(0),
                                                 .from = 1,
                                                 .to = 2});
@@ -232,14 +232,14 @@ TEST_F(StaleMinIsrTest, a_member_of_the_isr_has_to_have_all) {
 
 TEST(RevertedIsr, violates_R4_if_the_controller_has_made_the_change) {
     for (const bool is_made : {false, true}) {
-        ToldTrial trial;
+        ScriptedTrial trial;
         trial.begin();
         trial.elect(1, 1, {1, 2});
         trial.propose(1, 1, {1, 2, 3});
         if (is_made) trial.decide({.leader_epoch = 1});
         using namespace model;
         trial.tell("broker-1", IsrChangeReverted{BrokerId(1),
-                                                 ToldTrial::kTopicId,
+                                                 ScriptedTrial::kTopicId,
                                                  LeaderEpoch(1),
                                                  PartitionEpoch(1),
                                                  {BrokerId(1), BrokerId(2)},

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "sim/disk/facts.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "sim/disk/events.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -17,7 +17,7 @@ using testing::ElementsAre;
 /// Records 0 to 2 are committed in epoch 0, and on all three brokers.
 class LossOracleTest : public testing::Test {
 protected:
-    explicit LossOracleTest(RunConfig setup = ToldTrial::usual()) : trial(std::move(setup)) {
+    explicit LossOracleTest(RunConfig setup = ScriptedTrial::usual()) : trial(std::move(setup)) {
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
@@ -28,7 +28,7 @@ protected:
         return all;
     }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 TEST_F(LossOracleTest, a_leader_that_has_all_loses_nothing) {
@@ -118,7 +118,7 @@ TEST_F(LossOracleTest, a_disk_that_is_wiped_is_lost) {
     trial.tell(
         "broker-1",
         model::LogCreated{
-            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+            .broker = 1, .topic_id = ScriptedTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
     EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
 }
@@ -140,7 +140,7 @@ TEST_F(LossOracleTest, a_log_that_is_recreated_without_a_fault_allows_nothing) {
     trial.tell(
         "broker-1",
         model::LogCreated{
-            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+            .broker = 1, .topic_id = ScriptedTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
     EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kNone));
 }
@@ -166,7 +166,7 @@ TEST_F(LossOracleTest, a_later_fault_takes_more_from_the_same_log) {
     trial.tell(
         "broker-1",
         model::LogCreated{
-            .broker = 1, .topic_id = ToldTrial::kTopicId, .log_start = 0, .path = "orders-0"});
+            .broker = 1, .topic_id = ScriptedTrial::kTopicId, .log_start = 0, .path = "orders-0"});
     trial.elect(1, 1, {1});
     EXPECT_THAT(causes(), ElementsAre(Loss::Cause::kAllLost));
     EXPECT_EQ(losses()[0].begin, 0);
@@ -224,7 +224,7 @@ TEST_F(LossOracleTest, what_was_durable_does_not_count_as_lost) {
 
 TEST_F(LossOracleTest, an_election_from_outside_the_isr_allows_no_loss_whatever_its_label) {
     for (const bool says_so : {true, false}) {
-        ToldTrial other;
+        ScriptedTrial other;
         other.begin();
         other.write(0);
         other.decide({.isr = {1, 2}});
@@ -279,14 +279,14 @@ TEST_F(LossOracleTest, the_last_known_leader_has_all_that_no_fault_took) {
 
 TEST_F(LossOracleTest, no_outside_election_is_legal_while_two_replicas_are_left) {
     for (const std::int32_t last_known : {1, 3}) {
-        ToldTrial other;
+        ScriptedTrial other;
         other.begin();
         other.write(0);
         other.lose_power("broker-1");
         other.start("broker-1");
         other.load(1, 0);
-        const ToldTrial::Brokers elr =
-            last_known == 1 ? ToldTrial::Brokers{2, 3} : ToldTrial::Brokers{3};
+        const ScriptedTrial::Brokers elr =
+            last_known == 1 ? ScriptedTrial::Brokers{2, 3} : ScriptedTrial::Brokers{3};
         other.decide({.leader = std::nullopt,
                       .leader_epoch = 1,
                       .isr = {},
@@ -309,12 +309,12 @@ protected:
         trial.write(1, 1, 0, {1, 2});
     }
     static RunConfig setup() {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.topics[0].unclean_leader_election = true;
         return setup;
     }
     const std::vector<Loss>& losses() { return trial.judge().white_box().losses().losses(); }
-    ToldTrial trial{setup()};
+    ScriptedTrial trial{setup()};
 };
 
 TEST_F(UncleanLossTest, a_loss_is_legal_where_unclean_elections_are_allowed) {
@@ -353,7 +353,7 @@ TEST_F(UncleanLossTest, the_loss_begins_where_the_two_logs_diverge) {
 /// The last replica to join the ISR ends a reassignment, and leads by the same record.
 TEST_F(UncleanLossTest, a_replica_elected_by_the_change_that_lets_it_join_is_elected_cleanly) {
     for (const bool was_proposed : {true, false}) {
-        ToldTrial other{setup()};
+        ScriptedTrial other{setup()};
         other.begin();
         other.write(0);
         other.decide({.isr = {1}});
@@ -398,14 +398,14 @@ protected:
     FalseSync() : LossOracleTest(with_committed_reader()) {}
 
     static RunConfig with_committed_reader() {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.consumers[0].reads_committed = true;
         return setup;
     }
 
     /// Broker 2 syncs all records, while its disk has that fault. Then it loses power.
     void sync_and_restart(std::string_view effect, std::int64_t log_end) {
-        trial.strike_sync("broker-2", effect);
+        trial.fire_at_sync("broker-2", effect);
         trial.flush(2, 3);
         trial.lose_from(2, log_end);
     }
@@ -437,13 +437,13 @@ TEST_F(FalseSync, may_stop_committed_readers_only_up_to_the_records_that_it_hit)
     const Scope reader{.partition = "orders-0", .client = "consumer-1"};
     trial.open_transaction();
     trial.assign("consumer-1", 0);
-    trial.deliver("consumer-1", 1, ToldTrial::value_of(1));
+    trial.deliver("consumer-1", 1, ScriptedTrial::value_of(1));
     sync_and_restart("lies", 3);
     EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "") << "it does not lead";
     trial.elect(2, 1);
     EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "ignored-sync");
     trial.write(3, 2, 1);
-    trial.deliver("consumer-1", 3, ToldTrial::value_of(3));
+    trial.deliver("consumer-1", 3, ScriptedTrial::value_of(3));
     EXPECT_EQ(trial.caveats(Anomaly::kConsumerBehind, reader), "");
     EXPECT_EQ(trial.caveats(Anomaly::kOpenTransaction, {.transactional_id = "pay"}), "")
         << "it has missed no marker";

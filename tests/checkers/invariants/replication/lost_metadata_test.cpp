@@ -7,7 +7,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/invariants/replication/loss_oracle.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -73,20 +73,20 @@ protected:
         ASSERT_TRUE(trial.judge().white_box().quorum().metadata_lost());
     }
     static RunConfig with_voters(std::size_t count) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         for (std::size_t i = 0; i < 3 - count; ++i) setup.nodes[i].is_voter = false;
         return setup;
     }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 
 private:
     static constexpr const char* kLog = "__cluster_metadata-0";
     static constexpr const char* kLogId = "AAAAAAAAAAAAAAAAAAAAAQ";
 
     template <class F>
-    void tell(const F& fact) {
-        trial.tell("broker-3", fact, kLog);
+    void tell(const F& event) {
+        trial.tell("broker-3", event, kLog);
     }
 };
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tests/checkers/invariants/told.h"
+#include "tests/checkers/invariants/scripted_cluster.h"
 
 namespace assize::checkers {
 namespace {
@@ -16,50 +16,50 @@ using namespace sim::literals;
 class TimeoutTest : public testing::Test {
 protected:
     TimeoutTest() {
-        told.box().set_config(setup);
-        for (const std::int32_t process : {1, 4}) told.start(process);
+        script.box().set_config(setup);
+        for (const std::int32_t process : {1, 4}) script.start(process);
     }
     void receive(std::string_view api, std::int32_t from) {
-        told.tell(1, MessageReceived{.api = api,
-                                     .side = MessageSide::kRequest,
-                                     .peer = Told::host(from),
-                                     .correlation_id = 0,
-                                     .bytes = 1});
+        script.tell(1, MessageReceived{.api = api,
+                                       .side = MessageSide::kRequest,
+                                       .peer = ScriptedCluster::host(from),
+                                       .correlation_id = 0,
+                                       .bytes = 1});
     }
     /// Lets time pass. Returns the violated invariants, among those about timeouts.
     std::string after(sim::Duration duration) {
-        told.wait(duration);
+        script.wait(duration);
         receive("Metadata", 3);
         std::string names;
         for (const std::string name : {"lagging_follower_removed", "silent_broker_fenced",
                                        "silent_member_removed", "expired_transaction_aborted"}) {
-            if (told.violated().find(name) != std::string::npos) names += name;
+            if (script.violated().find(name) != std::string::npos) names += name;
         }
         return names;
     }
     void fail_write(const char* partition, std::optional<Offset> offset = std::nullopt) {
-        told.tell(1,
-                  ProduceFailed{.broker = BrokerId(1),
-                                .topic_id = "",
-                                .leader_epoch = LeaderEpoch(0),
-                                .first_offset = offset,
-                                .last_offset = offset,
-                                .error = offset ? "REQUEST_TIMED_OUT" : "NOT_ENOUGH_REPLICAS",
-                                .isr = 1,
-                                .min_isr = 2},
-                  partition);
+        script.tell(1,
+                    ProduceFailed{.broker = BrokerId(1),
+                                  .topic_id = "",
+                                  .leader_epoch = LeaderEpoch(0),
+                                  .first_offset = offset,
+                                  .last_offset = offset,
+                                  .error = offset ? "REQUEST_TIMED_OUT" : "NOT_ENOUGH_REPLICAS",
+                                  .isr = 1,
+                                  .min_isr = 2},
+                    partition);
     }
     void create_topic(const char* name) {
         PartitionChanged created{};
         created.topic = name;
-        told.tell(3, created);
+        script.tell(3, created);
     }
 
     const RunConfig setup{
         .consumers = {{.name = "b4",
                        .membership = MembershipSetup{.group = "billing", .session_timeout = 2_s}}},
         .nodes = {{.id = 1, .name = "b1", .timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s}}}};
-    Told told;
+    ScriptedCluster script;
 };
 
 // --- `lagging_follower_removed`, and the time that every node has.
@@ -67,25 +67,25 @@ protected:
 class LaggingFollower : public TimeoutTest {
 protected:
     LaggingFollower() {
-        told.create(1);
-        told.tell(1, BecameLeader{.broker = BrokerId(1),
-                                  .topic_id = Told::kTopicId,
-                                  .leader_epoch = LeaderEpoch(0),
-                                  .partition_epoch = PartitionEpoch(0),
-                                  .start_offset = Offset(0),
-                                  .replicas = both,
-                                  .isr = both,
-                                  .min_isr = 1});
+        script.create(1);
+        script.tell(1, BecameLeader{.broker = BrokerId(1),
+                                    .topic_id = ScriptedCluster::kTopicId,
+                                    .leader_epoch = LeaderEpoch(0),
+                                    .partition_epoch = PartitionEpoch(0),
+                                    .start_offset = Offset(0),
+                                    .replicas = both,
+                                    .isr = both,
+                                    .min_isr = 1});
         fetch(0);
-        told.append(1, {.base = 0, .end = 2, .epoch = 0});
+        script.append(1, {.base = 0, .end = 2, .epoch = 0});
     }
     void fetch(std::int64_t offset) {
-        told.tell(1, FollowerStateUpdated{.broker = BrokerId(1),
-                                          .topic_id = Told::kTopicId,
-                                          .leader_epoch = LeaderEpoch(0),
-                                          .follower = BrokerId(2),
-                                          .broker_epoch = std::nullopt,
-                                          .end_offset = Offset(offset)});
+        script.tell(1, FollowerStateUpdated{.broker = BrokerId(1),
+                                            .topic_id = ScriptedCluster::kTopicId,
+                                            .leader_epoch = LeaderEpoch(0),
+                                            .follower = BrokerId(2),
+                                            .broker_epoch = std::nullopt,
+                                            .end_offset = Offset(offset)});
     }
     const std::vector<BrokerId> both{BrokerId(1), BrokerId(2)};
 };
@@ -101,80 +101,81 @@ TEST_F(LaggingFollower, stays_if_it_has_all_records) {
 }
 
 TEST_F(LaggingFollower, has_to_leave_if_it_fetches_but_never_catches_up) {
-    told.wait(2_s);
+    script.wait(2_s);
     fetch(1);
     EXPECT_EQ(after(2_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, stays_if_it_reaches_earlier_log_ends_in_time) {
-    told.append(1, {.base = 2, .end = 3, .epoch = 0});
-    told.wait(2_s);
+    script.append(1, {.base = 2, .end = 3, .epoch = 0});
+    script.wait(2_s);
     fetch(2);
     EXPECT_EQ(after(2_s), "");
 }
 
 TEST_F(LaggingFollower, stays_while_the_controller_does_not_answer) {
-    told.tell(1, IsrChangeProposed{.broker = BrokerId(1),
-                                   .topic_id = Told::kTopicId,
-                                   .leader_epoch = LeaderEpoch(0),
-                                   .partition_epoch = PartitionEpoch(0),
-                                   .isr = both,
-                                   .proposed = {BrokerId(1)},
-                                   .maximal = both,
-                                   .joining = std::nullopt,
-                                   .joining_end = std::nullopt,
-                                   .joining_broker_epoch = std::nullopt,
-                                   .high_watermark = Offset(0),
-                                   .leader_epoch_start = Offset(0)});
+    script.tell(1, IsrChangeProposed{.broker = BrokerId(1),
+                                     .topic_id = ScriptedCluster::kTopicId,
+                                     .leader_epoch = LeaderEpoch(0),
+                                     .partition_epoch = PartitionEpoch(0),
+                                     .isr = both,
+                                     .proposed = {BrokerId(1)},
+                                     .maximal = both,
+                                     .joining = std::nullopt,
+                                     .joining_end = std::nullopt,
+                                     .joining_broker_epoch = std::nullopt,
+                                     .high_watermark = Offset(0),
+                                     .leader_epoch_start = Offset(0)});
     EXPECT_EQ(after(60_s), "");
 }
 
 TEST_F(LaggingFollower, a_pause_gives_the_leader_one_more_interval) {
-    told.wait(10_s);
-    told.tell(1, sim::ProcessResumed{});
+    script.wait(10_s);
+    script.tell(1, sim::ProcessResumed{});
     EXPECT_EQ(after(1200_ms), "");
     EXPECT_EQ(after(100_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_delayed_check_counts_until_it_continues) {
-    told.tell(1, WorkDelayed{DelayPoint::kIsrShrink, "", 60_s});
+    script.tell(1, WorkDelayed{DelayPoint::kIsrShrink, "", 60_s});
     EXPECT_EQ(after(10_s), "");
-    told.tell(1, WorkResumed{DelayPoint::kIsrShrink, ""});
+    script.tell(1, WorkResumed{DelayPoint::kIsrShrink, ""});
     EXPECT_EQ(after(1200_ms), "");
     EXPECT_EQ(after(100_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_delay_at_another_point_or_node_gives_no_time) {
-    told.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 60_s});
-    told.tell(4, WorkDelayed{DelayPoint::kIsrShrink, "", 60_s});
+    script.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 60_s});
+    script.tell(4, WorkDelayed{DelayPoint::kIsrShrink, "", 60_s});
     EXPECT_EQ(after(3300_ms), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_clock_that_is_set_back_lengthens_the_timeout) {
-    told.world(sim::WallClockJumped{.host = Told::host(1), .by = 0_s - 5_s});
-    told.world(sim::WallClockJumped{.host = Told::host(2), .by = 0_s - 50_s});
+    script.world(sim::WallClockJumped{.host = ScriptedCluster::host(1), .by = 0_s - 5_s});
+    script.world(sim::WallClockJumped{.host = ScriptedCluster::host(2), .by = 0_s - 50_s});
     EXPECT_EQ(after(8_s), "");
     EXPECT_EQ(after(1_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_slow_clock_lengthens_the_timeout) {
-    told.world(sim::WallDriftChanged{.host = Told::host(1), .parts_per_billion = -500'000'000});
+    script.world(
+        sim::WallDriftChanged{.host = ScriptedCluster::host(1), .parts_per_billion = -500'000'000});
     EXPECT_EQ(after(6_s), "");
     EXPECT_EQ(after(1_s), "lagging_follower_removed");
 }
 
 TEST_F(LaggingFollower, a_leader_with_a_slow_disk_may_be_late) {
-    told.world(sim::DiskFaultStruck{.host = Told::host(1),
-                                    .fault = sim::DiskFaultId(1),
-                                    .path = "orders-0",
-                                    .operation = sim::DiskOperation::kWrite,
-                                    .effect = "slow"});
+    script.world(sim::DiskFaultFired{.host = ScriptedCluster::host(1),
+                                     .fault = sim::DiskFaultId(1),
+                                     .path = "orders-0",
+                                     .operation = sim::DiskOperation::kWrite,
+                                     .effect = "slow"});
     EXPECT_EQ(after(60_s), "");
 }
 
 TEST_F(LaggingFollower, a_restart_ends_the_leadership) {
-    told.crash(1);
-    told.start(1);
+    script.crash(1);
+    script.start(1);
     EXPECT_EQ(after(60_s), "");
 }
 
@@ -183,15 +184,15 @@ TEST_F(LaggingFollower, a_restart_ends_the_leadership) {
 class SilentBroker : public TimeoutTest {
 protected:
     SilentBroker() {
-        told.create(2);
-        told.tell(1, ControllerActivated{.controller = 1, .epoch = 1, .end = 0, .digest = 0});
+        script.create(2);
+        script.tell(1, ControllerActivated{.controller = 1, .epoch = 1, .end = 0, .digest = 0});
         set_fenced(false);
     }
     void set_fenced(bool fenced) {
         BrokerFencingChanged changed{};
         changed.broker = 2;
         changed.fenced = fenced;
-        told.tell(1, changed);
+        script.tell(1, changed);
     }
 };
 
@@ -202,14 +203,14 @@ TEST_F(SilentBroker, has_to_be_fenced_whatever_other_brokers_send) {
 }
 
 TEST_F(SilentBroker, a_heartbeat_renews_its_session) {
-    told.wait(2_s);
+    script.wait(2_s);
     receive("BrokerHeartbeat", 2);
     EXPECT_EQ(after(2_s), "");
 }
 
 TEST_F(SilentBroker, a_heartbeat_that_has_waited_renews_its_session_later) {
     receive("BrokerHeartbeat", 2);
-    told.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 3_s});
+    script.tell(1, WorkDelayed{DelayPoint::kRequestQueue, "", 3_s});
     EXPECT_EQ(after(5400_ms), "");
     EXPECT_EQ(after(200_ms), "silent_broker_fenced");
 }
@@ -220,7 +221,7 @@ TEST_F(SilentBroker, the_decision_need_not_be_committed) {
 }
 
 TEST_F(SilentBroker, a_controller_that_resigned_fences_nobody) {
-    told.tell(
+    script.tell(
         1, ControllerResigned{.controller = 1, .epoch = 1, .committed_end = 0, .decided_end = 0});
     EXPECT_EQ(after(60_s), "");
 }
@@ -231,17 +232,17 @@ class SilentMember : public TimeoutTest {
 protected:
     SilentMember() {
         create_topic("__consumer_offsets");
-        told.tell(1, GroupMemberAdded{
-                         .group = "billing", .member = "a", .instance = "", .generation = 1});
-        told.tell(4, ConsumerRebalanceEnded{
-                         .group = "billing", .member = "a", .generation = 1, .partitions = 1});
+        script.tell(1, GroupMemberAdded{
+                           .group = "billing", .member = "a", .instance = "", .generation = 1});
+        script.tell(4, ConsumerRebalanceEnded{
+                           .group = "billing", .member = "a", .generation = 1, .partitions = 1});
     }
     void enter(std::string_view protocol, std::string_view state) {
         GroupStateChanged changed{};
         changed.group = "billing";
         changed.protocol = protocol;
         changed.to = state;
-        told.tell(1, changed);
+        script.tell(1, changed);
     }
 };
 
@@ -254,7 +255,7 @@ TEST_F(SilentMember, has_to_be_removed_whatever_other_members_send) {
 
 TEST_F(SilentMember, a_commit_renews_its_session) {
     enter("classic", "Stable");
-    told.wait(2_s);
+    script.wait(2_s);
     receive("OffsetCommit", 4);
     EXPECT_EQ(after(2_s), "");
 }
@@ -268,16 +269,16 @@ TEST_F(SilentMember, may_wait_for_a_classic_rebalance) {
 
 TEST_F(SilentMember, is_checked_until_it_is_removed) {
     enter("consumer", "Stable");
-    told.tell(1, GroupMemberRemoved{.group = "billing",
-                                    .member = "a",
-                                    .generation = 1,
-                                    .reason = MemberRemoval::kSessionExpired});
+    script.tell(1, GroupMemberRemoved{.group = "billing",
+                                      .member = "a",
+                                      .generation = 1,
+                                      .reason = MemberRemoval::kSessionExpired});
     EXPECT_EQ(after(60_s), "");
 }
 
 TEST_F(SilentMember, stays_while_the_coordinator_cannot_write) {
     enter("consumer", "Reconciling");
-    told.wait(2_s);
+    script.wait(2_s);
     fail_write("__consumer_offsets-0");
     EXPECT_EQ(after(700_ms), "");
     EXPECT_EQ(after(100_ms), "silent_member_removed");
@@ -302,25 +303,25 @@ protected:
         changed.to = to;
         changed.timeout_ms = 2000;
         changed.written_at = offset;
-        told.tell(1, changed);
+        script.tell(1, changed);
     }
     void commit_write(std::int64_t offset) {
-        told.tell(1,
-                  ProduceCommitted{.broker = BrokerId(1),
-                                   .topic_id = "",
-                                   .leader_epoch = LeaderEpoch(0),
-                                   .first_offset = Offset(offset),
-                                   .last_offset = Offset(offset),
-                                   .high_watermark = Offset(offset + 1),
-                                   .maximal_isr = 2,
-                                   .min_isr = 2},
-                  kPartition);
+        script.tell(1,
+                    ProduceCommitted{.broker = BrokerId(1),
+                                     .topic_id = "",
+                                     .leader_epoch = LeaderEpoch(0),
+                                     .first_offset = Offset(offset),
+                                     .last_offset = Offset(offset),
+                                     .high_watermark = Offset(offset + 1),
+                                     .maximal_isr = 2,
+                                     .min_isr = 2},
+                    kPartition);
     }
 };
 
 TEST_F(OpenTransaction, has_to_be_aborted_although_it_grows) {
     commit_write(0);
-    told.wait(1_s);
+    script.wait(1_s);
     change("Ongoing", "Ongoing", 1);
     commit_write(1);
     EXPECT_EQ(after(2200_ms), "");
@@ -346,7 +347,7 @@ TEST_F(OpenTransaction, has_not_begun_if_its_write_failed) {
 
 TEST_F(OpenTransaction, stays_while_the_coordinator_cannot_write) {
     commit_write(0);
-    told.wait(3_s);
+    script.wait(3_s);
     fail_write(kPartition);
     EXPECT_EQ(after(1200_ms), "");
     EXPECT_EQ(after(100_ms), "expired_transaction_aborted");
@@ -354,7 +355,7 @@ TEST_F(OpenTransaction, stays_while_the_coordinator_cannot_write) {
 
 TEST_F(OpenTransaction, is_left_to_the_next_coordinator) {
     commit_write(0);
-    told.tell(1, TransactionCoordinatorUnloaded{.partition = kPartition, .coordinator_epoch = 0});
+    script.tell(1, TransactionCoordinatorUnloaded{.partition = kPartition, .coordinator_epoch = 0});
     EXPECT_EQ(after(60_s), "");
 }
 

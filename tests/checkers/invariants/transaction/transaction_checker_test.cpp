@@ -56,8 +56,8 @@ TEST_F(TransactionCheckerTest, a_restart_may_forget_a_transaction_that_began_bel
     state({"Empty", "Ongoing", 0});
     append(0);
     append(0);
-    told.crash(1);
-    told.load(1, {.log_end = 2, .log_start = 1, .high_watermark = 2});
+    script.crash(1);
+    script.load(1, {.log_end = 2, .log_start = 1, .high_watermark = 2});
     stable(2);
     EXPECT_EQ(violated(), "");
 }
@@ -66,13 +66,13 @@ TEST_F(TransactionCheckerTest, a_log_that_restarted_has_no_transactions_of_befor
     begin();
     state({"Empty", "Ongoing", 0});
     append(0);
-    told.restart(1, 1, 5);
-    told.lose_power(1);
-    told.load(1, {.log_end = 5, .log_start = 5, .high_watermark = 5});
-    told.tell(
-        1,
-        LastStableOffsetChanged{
-            .broker = 1, .topic_id = Told::kTopicId, .last_stable_offset = 9, .high_watermark = 9});
+    script.restart(1, 1, 5);
+    script.lose_power(1);
+    script.load(1, {.log_end = 5, .log_start = 5, .high_watermark = 5});
+    script.tell(1, LastStableOffsetChanged{.broker = 1,
+                                           .topic_id = ScriptedCluster::kTopicId,
+                                           .last_stable_offset = 9,
+                                           .high_watermark = 9});
     EXPECT_EQ(violated(), "");
 }
 
@@ -80,7 +80,7 @@ TEST_F(TransactionCheckerTest, a_truncation_into_its_first_batch_removes_a_trans
     begin();
     state({"Empty", "Ongoing", 0});
     append(0, 2);
-    told.truncate(1, {.from = 2, .to = 1});
+    script.truncate(1, {.from = 2, .to = 1});
     stable(1);
     EXPECT_EQ(violated(), "");
 }
@@ -114,10 +114,10 @@ TEST_F(TransactionCheckerTest, accepts_a_replaced_leader_that_appends_late_recor
 
 TEST_F(TransactionCheckerTest, rejects_a_second_coordinator_in_an_epoch) {
     const auto load = [&](std::int32_t broker, std::int32_t epoch) {
-        told.tell(broker, TransactionCoordinatorLoaded{.partition = "__transaction_state-0",
-                                                       .coordinator_epoch = epoch,
-                                                       .end = 0,
-                                                       .transactions = 0});
+        script.tell(broker, TransactionCoordinatorLoaded{.partition = "__transaction_state-0",
+                                                         .coordinator_epoch = epoch,
+                                                         .end = 0,
+                                                         .transactions = 0});
     };
     load(1, 0);
     load(1, 0);
@@ -179,31 +179,31 @@ protected:
         append_uncommitted_marker(2);
     }
     void append_uncommitted_marker(std::int64_t base) {
-        told.tell(1, BatchAppended{.broker = 1,
-                                   .topic_id = Told::kTopicId,
-                                   .base = base,
-                                   .end = base + 1,
-                                   .leader_epoch = 0,
-                                   .crc = static_cast<std::uint32_t>(base + 1),
-                                   .bytes = 100,
-                                   .origin = AppendedBy::kCoordinator,
-                                   .producer_id = 7,
-                                   .producer_epoch = 1,
-                                   .base_sequence = std::nullopt,
-                                   .transactional = true,
-                                   .control = true});
-        told.tell(1, TxnMarkerAppended{.broker = 1,
-                                       .topic_id = Told::kTopicId,
-                                       .base = base,
-                                       .producer_id = 7,
-                                       .producer_epoch = 1,
-                                       .coordinator_epoch = 0,
-                                       .commit = true});
+        script.tell(1, BatchAppended{.broker = 1,
+                                     .topic_id = ScriptedCluster::kTopicId,
+                                     .base = base,
+                                     .end = base + 1,
+                                     .leader_epoch = 0,
+                                     .crc = static_cast<std::uint32_t>(base + 1),
+                                     .bytes = 100,
+                                     .origin = AppendedBy::kCoordinator,
+                                     .producer_id = 7,
+                                     .producer_epoch = 1,
+                                     .base_sequence = std::nullopt,
+                                     .transactional = true,
+                                     .control = true});
+        script.tell(1, TxnMarkerAppended{.broker = 1,
+                                         .topic_id = ScriptedCluster::kTopicId,
+                                         .base = base,
+                                         .producer_id = 7,
+                                         .producer_epoch = 1,
+                                         .coordinator_epoch = 0,
+                                         .commit = true});
     }
 };
 
 TEST_F(RepeatedMarker, completes_a_transaction_when_the_first_one_is_committed) {
-    told.high_watermark(1, 1, 2);
+    script.high_watermark(1, 1, 2);
     state({"PrepareCommit", "CompleteCommit", 1, ""});
     EXPECT_EQ(violated(), "");
 }
@@ -227,7 +227,7 @@ protected:
             truncate_to(1);
             append(0);
         } else {
-            told.high_watermark(1, 1, 2);
+            script.high_watermark(1, 1, 2);
         }
         write_marker(true, 1);
         state({"PrepareCommit", "CompleteCommit", 1, ""});
@@ -248,18 +248,18 @@ class MarkerInNewTopic : public TransactionCheckerTest {
 protected:
     MarkerInNewTopic() {
         delete_topic("old-id");
-        told.tell(1, TopicCreated{.controller = 1,
-                                  .epoch = 1,
-                                  .offset = 0,
-                                  .topic = "orders",
-                                  .topic_id = Told::kTopicId});
+        script.tell(1, TopicCreated{.controller = 1,
+                                    .epoch = 1,
+                                    .offset = 0,
+                                    .topic = "orders",
+                                    .topic_id = ScriptedCluster::kTopicId});
         begin();
         state({"Empty", "Ongoing", 0});
     }
     void delete_topic(const char* id) {
-        told.tell(1,
-                  TopicDeleted{
-                      .controller = 1, .epoch = 1, .offset = 0, .topic = "orders", .topic_id = id});
+        script.tell(
+            1, TopicDeleted{
+                   .controller = 1, .epoch = 1, .offset = 0, .topic = "orders", .topic_id = id});
     }
     void decide() { state({"Ongoing", "PrepareCommit", 1}); }
     std::string complete() {
@@ -290,7 +290,7 @@ TEST_F(MarkerInNewTopic, may_be_missing_if_the_coordinator_got_the_topic_after_t
 TEST_F(MarkerInNewTopic, may_be_missing_if_that_topic_is_deleted_too) {
     append(0);
     decide();
-    delete_topic(Told::kTopicId);
+    delete_topic(ScriptedCluster::kTopicId);
     EXPECT_EQ(complete(), "");
 }
 
@@ -316,7 +316,7 @@ TEST_F(TransactionCheckerTest, a_truncation_into_a_later_batch_leaves_a_transact
     state({"Empty", "Ongoing", 0});
     append(0);
     append(0, 2);
-    told.truncate(1, {.from = 3, .to = 2});
+    script.truncate(1, {.from = 3, .to = 2});
     stable(1);
     EXPECT_EQ(violated(), "valid_last_stable_offset");
 }
@@ -341,20 +341,20 @@ TEST_F(TransactionCheckerTest, accepts_a_timeout_only_if_it_raises_the_epoch) {
 
 TEST_F(TransactionCheckerTest, rejects_a_reset_into_an_open_transaction_with_read_committed) {
     const RunConfig setup{.consumers = {{.name = "b2"}, {.name = "b3", .reads_committed = true}}};
-    told.box().set_config(setup);
+    script.box().set_config(setup);
     const auto reset = [&](std::int32_t process, std::int64_t to) {
-        told.tell(process, ConsumerPositionSet{"orders-0", std::nullopt, Offset(to),
-                                               PositionReason::kReset});
+        script.tell(process, ConsumerPositionSet{"orders-0", std::nullopt, Offset(to),
+                                                 PositionReason::kReset});
     };
     begin();
-    told.tell(1, BecameLeader{BrokerId(1),
-                              Told::kTopicId,
-                              LeaderEpoch(0),
-                              PartitionEpoch(0),
-                              Offset(0),
-                              {BrokerId(1)},
-                              {BrokerId(1)},
-                              1});
+    script.tell(1, BecameLeader{BrokerId(1),
+                                ScriptedCluster::kTopicId,
+                                LeaderEpoch(0),
+                                PartitionEpoch(0),
+                                Offset(0),
+                                {BrokerId(1)},
+                                {BrokerId(1)},
+                                1});
     state({"Empty", "Ongoing", 0});
     append(0);
     reset(2, 1);
@@ -379,11 +379,11 @@ TEST_F(TransactionCheckerTest, a_coordinator_ignores_only_the_epoch_that_it_coul
 
 TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted_transaction) {
     begin_and_abort();
-    told.tell(1, LogStartMoved{.broker = 1,
-                               .topic_id = Told::kTopicId,
-                               .from = 0,
-                               .to = 1,
-                               .reason = LogStartReason::kRetention});
+    script.tell(1, LogStartMoved{.broker = 1,
+                                 .topic_id = ScriptedCluster::kTopicId,
+                                 .from = 0,
+                                 .to = 1,
+                                 .reason = LogStartReason::kRetention});
     lose_from(1);
     append(0);
     EXPECT_EQ(violated(), "");
@@ -395,7 +395,7 @@ TEST_F(TransactionCheckerTest, a_log_that_lost_a_marker_may_go_on_with_a_deleted
 TEST_F(TransactionCheckerTest, a_log_that_began_anew_cannot_go_on_with_a_deleted_transaction) {
     begin_and_abort();
     lose_from(1);
-    told.restart(1, 1, 1);
+    script.restart(1, 1, 1);
     append(0);
     EXPECT_EQ(violated(), "open_transaction_is_known");
 }
@@ -415,7 +415,7 @@ protected:
         loaded.partition = "__transaction_state-0";
         loaded.coordinator_epoch = epoch;
         loaded.end = end;
-        told.tell(epoch + 1, loaded);
+        script.tell(epoch + 1, loaded);
     }
 };
 
@@ -462,10 +462,10 @@ TEST_F(TransactionCheckerTest, rejects_a_marker_with_the_epoch_of_the_records) {
 
 TEST_F(TransactionCheckerTest, rejects_two_producers_with_one_epoch) {
     for (const std::int32_t broker : {1, 2}) {
-        told.tell(broker, ProducerIdObtained{.transactional_id = "pay",
-                                             .producer_id = 7,
-                                             .producer_epoch = 0,
-                                             .reason = "test"});
+        script.tell(broker, ProducerIdObtained{.transactional_id = "pay",
+                                               .producer_id = 7,
+                                               .producer_epoch = 0,
+                                               .reason = "test"});
     }
     EXPECT_EQ(violated(), "unique_producer_epoch");
 }
@@ -483,7 +483,7 @@ class CompactedMarker : public TransactionCheckerTest {
 protected:
     CompactedMarker() {
         begin();
-        told.create(2);
+        script.create(2);
         append(0);
         append_marker(true, 0);
         append(0);
@@ -495,10 +495,10 @@ TEST_F(CompactedMarker, makes_a_replica_differ_that_has_the_records_before_it) {
 }
 
 TEST_F(CompactedMarker, may_be_removed_only_after_the_delete_retention) {
-    told.box().set_retention_rule([](std::string_view, std::int32_t, sim::Instant) {
+    script.box().set_retention_rule([](std::string_view, std::int32_t, sim::Instant) {
         return RetentionTerms{.marker_age = sim::Duration::seconds(1)};
     });
-    told.wait(sim::Duration::milliseconds(900));
+    script.wait(sim::Duration::milliseconds(900));
     EXPECT_FALSE(differs_after_copy(false));
 }
 
@@ -512,9 +512,9 @@ protected:
 
     /// The second coordinator has the record at offset 1, and the third one lacks it.
     bool is_known_bug(std::string_view error_of_second, std::string_view id = "pay") {
-        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
-        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
-        told.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
+        script.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 2, 1});
+        script.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", error_of_second});
+        script.tell(3, TransactionCoordinatorLoaded{"__transaction_state-0", 2, 1, 1});
         return is_forgotten(id);
     }
 };
@@ -549,8 +549,8 @@ protected:
         begin();
         write({"Empty", "Ongoing", 0});
         write({"Ongoing", "Ongoing", 0, partitions_of_next});
-        told.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 3, 1});
-        told.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", ""});
+        script.tell(2, TransactionCoordinatorLoaded{"__transaction_state-0", 1, 3, 1});
+        script.tell(1, TransactionVerified{"pay", 7, 0, "orders-0", ""});
         return is_forgotten();
     }
 };
@@ -568,18 +568,18 @@ TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight_unless_it_repeats
     for (const int sequence : {0, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5}) {
         sent.batch += 1;
         sent.base_sequence = sequence;
-        told.tell(1, sent);
+        script.tell(1, sent);
         EXPECT_EQ(violated(), sequence < 5 ? "" : "at_most_five_in_flight");
     }
 }
 
 TEST_F(TransactionCheckerTest, counts_each_batch_in_flight_once_and_until_its_own_outcome) {
     const auto send = [&](std::uint64_t batch) {
-        told.tell(1, ProducerBatchSent{"orders-0", batch, BrokerId(1), 1, 1, 1, -1, 7});
+        script.tell(1, ProducerBatchSent{"orders-0", batch, BrokerId(1), 1, 1, 1, -1, 7});
     };
     for (const std::uint64_t batch : {1U, 1U, 2U, 3U, 4U, 5U}) send(batch);
     EXPECT_EQ(violated(), "");
-    told.tell(1, model::ProducerBatchFailed{"orders-0", 9, 1, "REQUEST_TIMED_OUT", false});
+    script.tell(1, model::ProducerBatchFailed{"orders-0", 9, 1, "REQUEST_TIMED_OUT", false});
     send(6);
     EXPECT_EQ(violated(), "at_most_five_in_flight");
 }

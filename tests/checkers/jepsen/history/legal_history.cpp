@@ -121,13 +121,13 @@ private:
             std::vector<Record>& log = logs_[send.key];
             const std::int64_t offset = ends_[send.key]++;
             if (is_ok && random_.below(10) > 0) send.offset = offset;
-            const bool told = send.offset >= 0;
+            const bool script = send.offset >= 0;
             if (!(is_ok && has_occasion(Flaw::kDroppedRecord))) {
                 log.push_back({.offset = offset, .value = send.value});
                 if (is_ok && has_occasion(Flaw::kDoubleRecord)) {
                     log.push_back({.offset = ends_[send.key]++, .value = send.value});
                 }
-                if (plan_.flaw == Flaw::kSwappedRecords && told && log.size() > 1 &&
+                if (plan_.flaw == Flaw::kSwappedRecords && script && log.size() > 1 &&
                     !is_seen(send.key, log.size() - 2) && has_occasion(Flaw::kSwappedRecords)) {
                     std::swap(log.back().value, log[log.size() - 2].value);
                 }
@@ -224,9 +224,9 @@ private:
         if (client.polls) write_poll(ended, polled);
         for (const MicroOp& send : client.sends) {
             if (line_.back() != '[') line_ += ',';
-            const bool told = ended && std::string_view(type) == "ok" && send.offset >= 0;
+            const bool script = ended && std::string_view(type) == "ok" && send.offset >= 0;
             put("[:send {} ", R"(["send",{},)", send.key);
-            if (told) {
+            if (script) {
                 fmt::format_to(std::back_inserter(line_), "[{},{}]]", send.offset, send.value);
             } else {
                 fmt::format_to(std::back_inserter(line_), "{}]", send.value);

@@ -19,7 +19,7 @@ tl::expected<HistoryFile, ReadError> read(const std::string& text) {
 }
 
 // "line:column: what", or what was read.
-std::string refusal(const std::string& text) {
+std::string rejection(const std::string& text) {
     const auto file = read(text);
     if (file) return fmt::format("read {} operations", file->history.size());
     return fmt::format("{}:{}: {}", file.error().place.line, file.error().place.column,
@@ -86,7 +86,7 @@ const char* const kContents =
 TEST(ReadHistory, json_lines_and_edn_say_the_same) {
     for (const std::string text : {kJson, kEdn}) {
         const auto file = read(text);
-        ASSERT_TRUE(file.has_value()) << refusal(text);
+        ASSERT_TRUE(file.has_value()) << rejection(text);
         EXPECT_EQ(contents(file->history), kContents);
         EXPECT_EQ(file->skipped, (std::map<std::string, std::uint64_t>{{"nemesis", 1}}));
         EXPECT_EQ(file->op_maps, 8u);
@@ -94,11 +94,11 @@ TEST(ReadHistory, json_lines_and_edn_say_the_same) {
 }
 
 TEST(ReadHistory, edn_may_be_one_op_map_a_line_and_json_may_have_a_byte_order_mark) {
-    EXPECT_EQ(refusal("{:process 1 :type :invoke :f :poll :value [[:poll]]}\n"
-                      "{:process 1 :type :ok :f :poll :value [[:poll {}]]}\n"),
+    EXPECT_EQ(rejection("{:process 1 :type :invoke :f :poll :value [[:poll]]}\n"
+                        "{:process 1 :type :ok :f :poll :value [[:poll {}]]}\n"),
               "read 1 operations");
-    EXPECT_EQ(refusal("\xef\xbb\xbf" + std::string(kJson)), "read 4 operations");
-    EXPECT_EQ(refusal("[]"), "read 0 operations");
+    EXPECT_EQ(rejection("\xef\xbb\xbf" + std::string(kJson)), "read 4 operations");
+    EXPECT_EQ(rejection("[]"), "read 0 operations");
 }
 
 TEST(ReadHistory, operations_that_move_no_messages_are_skipped_and_counted) {
@@ -208,8 +208,8 @@ TEST(ReadHistory, damage_is_told_with_its_place) {
         const std::string json = R"({"index":0,"process":2,"type":"ok","f":"poll","value":[]})"
                                  "\n";
         const std::string edn = "{:index 0 :process 2 :type :ok :f :poll :value []}\n";
-        EXPECT_EQ(refusal(json + damage.json), damage.at_json + ": " + damage.what);
-        EXPECT_EQ(refusal(edn + damage.edn), damage.at_edn + ": " + damage.what);
+        EXPECT_EQ(rejection(json + damage.json), damage.at_json + ": " + damage.what);
+        EXPECT_EQ(rejection(edn + damage.edn), damage.at_edn + ": " + damage.what);
     }
 }
 
@@ -217,56 +217,56 @@ TEST(ReadHistory, a_process_does_one_operation_at_a_time_and_ends_what_it_began)
     const std::string poll = R"({"process":1,"type":"invoke","f":"poll","value":[["poll"]]})";
     const std::string ok = R"({"process":1,"type":"ok","f":"poll","value":[["poll",{}]]})";
     const std::string sent = R"({"process":1,"type":"ok","f":"send","value":[]})";
-    EXPECT_EQ(refusal(poll + "\n" + poll),
+    EXPECT_EQ(rejection(poll + "\n" + poll),
               "2:12: process 1 invokes an operation before index 0 has ended");
-    EXPECT_EQ(refusal(poll + "\n" + ok + "\n" + ok),
+    EXPECT_EQ(rejection(poll + "\n" + ok + "\n" + ok),
               "3:1: an operation ends here that was never invoked");
-    EXPECT_EQ(refusal(poll + "\n" + sent), "2:30: process 1 ends a send and invoked a poll");
+    EXPECT_EQ(rejection(poll + "\n" + sent), "2:30: process 1 ends a send and invoked a poll");
 }
 
 TEST(ReadHistory, a_file_of_another_kind_is_refused) {
-    EXPECT_EQ(refusal(""), "1:1: there is nothing in it");
-    EXPECT_EQ(refusal("\n \n"), "1:1: there is nothing in it");
-    EXPECT_EQ(refusal("[{\"index\":0}]"),
+    EXPECT_EQ(rejection(""), "1:1: there is nothing in it");
+    EXPECT_EQ(rejection("\n \n"), "1:1: there is nothing in it");
+    EXPECT_EQ(rejection("[{\"index\":0}]"),
               "1:1: a JSON array; a history in JSON has one operation a line (jq -c '.[]')");
-    EXPECT_EQ(refusal("[scenario]\nname = 1\n"),
+    EXPECT_EQ(rejection("[scenario]\nname = 1\n"),
               "1:2: expected an operation (a map), found a text");
-    EXPECT_EQ(refusal(std::string("\x7f"
-                                  "ELF\2\1\0\0",
-                                  8)),
+    EXPECT_EQ(rejection(std::string("\x7f"
+                                    "ELF\2\1\0\0",
+                                    8)),
               "1:1: a control character; is this a text file?");
-    EXPECT_EQ(refusal("{:process \xff\xfe}"), "1:11: this is not UTF-8");
-    EXPECT_EQ(refusal("{\"process\":\"\xff\"}").substr(0, 23), "1:13: this is not JSON:");
+    EXPECT_EQ(rejection("{:process \xff\xfe}"), "1:11: this is not UTF-8");
+    EXPECT_EQ(rejection("{\"process\":\"\xff\"}").substr(0, 23), "1:13: this is not JSON:");
 }
 
 TEST(ReadHistory, columns_count_characters) {
-    EXPECT_EQ(refusal("{:error \"äöü€\" :process 1.5 :type :ok :f :poll}"),
+    EXPECT_EQ(rejection("{:error \"äöü€\" :process 1.5 :type :ok :f :poll}"),
               "1:25: expected the number of a process or nemesis, found a number that is no "
               "64-bit integer");
-    EXPECT_EQ(refusal("{\"error\":\"äöü€\",\"process\":1.5,\"type\":\"ok\",\"f\":\"poll\"}"),
+    EXPECT_EQ(rejection("{\"error\":\"äöü€\",\"process\":1.5,\"type\":\"ok\",\"f\":\"poll\"}"),
               "1:27: expected the number of a process or nemesis, found a number that is no "
               "64-bit integer");
 }
 
 TEST(ReadHistory, edn_that_is_no_edn_is_told_with_its_place) {
-    EXPECT_EQ(refusal("[{:index 0"), "1:11: the file ends before the '}' of what begins at 1:2");
-    EXPECT_EQ(refusal("["), "1:2: the file ends before the ']' of the vector at 1:1");
-    EXPECT_EQ(refusal("{:index 0]"), "1:10: expected '}', found ']'");
-    EXPECT_EQ(refusal("{:index}"), "1:8: a map ends after a key without a value");
-    EXPECT_EQ(refusal("{:index \"a"), "1:11: the file ends within the string at 1:9");
-    EXPECT_EQ(refusal("{:index \"\\q\"}"), "1:9: a string with an unknown escape");
-    EXPECT_EQ(refusal("{:index \"\\u12\"}"),
+    EXPECT_EQ(rejection("[{:index 0"), "1:11: the file ends before the '}' of what begins at 1:2");
+    EXPECT_EQ(rejection("["), "1:2: the file ends before the ']' of the vector at 1:1");
+    EXPECT_EQ(rejection("{:index 0]"), "1:10: expected '}', found ']'");
+    EXPECT_EQ(rejection("{:index}"), "1:8: a map ends after a key without a value");
+    EXPECT_EQ(rejection("{:index \"a"), "1:11: the file ends within the string at 1:9");
+    EXPECT_EQ(rejection("{:index \"\\q\"}"), "1:9: a string with an unknown escape");
+    EXPECT_EQ(rejection("{:index \"\\u12\"}"),
               "1:9: a string with \\u and not four hexadecimal digits");
-    EXPECT_EQ(refusal("{:index \"\\ud800\"}"), "1:9: a string that is not UTF-8");
-    EXPECT_EQ(refusal("[] []"), "1:4: more after the ']' of the vector");
-    EXPECT_EQ(refusal("[}"), "1:2: '}' closes nothing");
-    EXPECT_EQ(refusal("{: 1}"), "1:2: a keyword without a name");
+    EXPECT_EQ(rejection("{:index \"\\ud800\"}"), "1:9: a string that is not UTF-8");
+    EXPECT_EQ(rejection("[] []"), "1:4: more after the ']' of the vector");
+    EXPECT_EQ(rejection("[}"), "1:2: '}' closes nothing");
+    EXPECT_EQ(rejection("{: 1}"), "1:2: a keyword without a name");
     const std::string deep(200'000, '[');
-    EXPECT_NE(refusal("{:a " + deep).find("forms lie too deep"), std::string::npos);
+    EXPECT_NE(rejection("{:a " + deep).find("forms lie too deep"), std::string::npos);
     std::string discards;
     for (int i = 0; i < 100'000; ++i) discards += "#_";
-    EXPECT_NE(refusal("{:a " + discards).find("forms lie too deep"), std::string::npos);
-    EXPECT_NE(refusal("{\"a\":" + deep).find("values lie too deep"), std::string::npos);
+    EXPECT_NE(rejection("{:a " + discards).find("forms lie too deep"), std::string::npos);
+    EXPECT_NE(rejection("{\"a\":" + deep).find("values lie too deep"), std::string::npos);
 }
 
 std::string legal(Syntax syntax, std::uint64_t seed) {
@@ -275,7 +275,7 @@ std::string legal(Syntax syntax, std::uint64_t seed) {
     return out.str();
 }
 
-RC_GTEST_PROP(ReadHistory, a_file_that_is_cut_off_is_refused_or_read_up_to_a_line, ()) {
+RC_GTEST_PROP(ReadHistory, a_file_that_is_cut_off_is_rejected_or_read_up_to_a_line, ()) {
     const auto syntax = *rc::gen::element(Syntax::kEdn, Syntax::kEdnVector, Syntax::kJsonLines);
     const std::string text = legal(syntax, *rc::gen::arbitrary<std::uint64_t>());
     const auto size = *rc::gen::inRange<std::size_t>(1, text.size() - 1);

@@ -5,7 +5,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -14,7 +14,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-std::string answer(ToldTrial& trial) {
+std::string respond(ScriptedTrial& trial) {
     return trial.status(Property::kAckedSurvives);
 }
 
@@ -31,14 +31,14 @@ protected:
         trial.begin();
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 // --- What it accepts.
 
 TEST_F(AckedSurvivesTest, all_that_was_acknowledged_is_read) {
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.exposure.at("acknowledged"), 3);
     EXPECT_EQ(verdict.exposure.at("survived"), 3);
@@ -50,7 +50,7 @@ TEST_F(AckedSurvivesTest, more_than_was_acknowledged_may_be_read) {
     trial.append(1, 3, 0);
     trial.end_send(3, std::nullopt, model::SendOutcome::kInfo, "REQUEST_TIMED_OUT");
     trial.read({0, 1, 2, 3}, 4);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, what_failed_or_is_open_may_be_lost) {
@@ -58,20 +58,20 @@ TEST_F(AckedSurvivesTest, what_failed_or_is_open_may_be_lost) {
     trial.end_send(3, std::nullopt, model::SendOutcome::kFail, "NOT_ENOUGH_REPLICAS");
     trial.invoke(4);
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, retention_may_take_the_first_ones) {
     trial.delete_below(2, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).exposure.at("deleted"), 2);
 }
 
 TEST_F(AckedSurvivesTest, delete_records_may_remove_acknowledged_records) {
     trial.delete_below(3, model::LogStartReason::kDeleteRecords);
     trial.read({}, 3, 3);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, the_highest_deletion_that_was_due_counts_and_only_in_its_partition) {
@@ -89,30 +89,30 @@ TEST_F(AckedSurvivesTest, deleting_a_topic_may_remove_acknowledged_records) {
                                                .epoch = 1,
                                                .offset = 9,
                                                .topic = "orders",
-                                               .topic_id = ToldTrial::kTopicId});
+                                               .topic_id = ScriptedTrial::kTopicId});
     trial.read({}, 0);
-    EXPECT_EQ(answer(trial), "vacuous*");
+    EXPECT_EQ(respond(trial), "vacuous*");
 }
 
 TEST_F(AckedSurvivesTest, acknowledged_records_may_outlive_their_leader) {
     trial.crash("broker-1");
     trial.elect(2, 1, {2, 3});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "held*");
+    EXPECT_EQ(respond(trial), "held*");
 }
 
 TEST_F(AckedSurvivesTest, without_acknowledgement_there_is_nothing_to_keep) {
-    ToldTrial silent;
+    ScriptedTrial silent;
     silent.begin();
     silent.read({}, 0);
-    EXPECT_EQ(answer(silent), "vacuous*");
+    EXPECT_EQ(respond(silent), "vacuous*");
 }
 
 // --- What it rejects.
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
     const sim::EventId missed = trial.read({0, 1}, 2);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.summary, "record producer-1/2 of orders-0 was acknowledged and then lost");
     EXPECT_EQ(verdict.expected,
@@ -127,28 +127,28 @@ TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_at_the_end) {
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_missing_in_the_middle) {
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).cases, 1);
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_replaced_by_another) {
     trial.deliver("reader-1", 1, "producer-2/7");
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read producer-2/7 at orders-0@1");
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_record_that_is_at_another_offset) {
-    trial.deliver("reader-1", 1, ToldTrial::value_of(2));
-    trial.deliver("reader-1", 2, ToldTrial::value_of(1));
+    trial.deliver("reader-1", 1, ScriptedTrial::value_of(2));
+    trial.deliver("reader-1", 2, ScriptedTrial::value_of(1));
     trial.read({0}, 3);
     EXPECT_EQ(trial.about(Property::kAckedSurvives).cases, 2);
 }
 
 TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).observed,
               "reader-1 read orders-0 from 2 up to 3: nothing at 0");
 }
@@ -156,13 +156,13 @@ TEST_F(AckedSurvivesTest, rejects_a_log_start_that_nobody_moved) {
 TEST_F(AckedSurvivesTest, rejects_a_loss_of_more_than_retention_deleted) {
     trial.delete_below(1, model::LogStartReason::kRetention);
     trial.read({2}, 3, 2);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, a_log_start_that_a_follower_adopts_is_no_exemption) {
     trial.delete_below(3, model::LogStartReason::kLeader);
     trial.read({}, 3, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 /// A clean election of one in sync who lacks a record is nobody's right.
@@ -171,15 +171,15 @@ TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
     const auto written = trial.append(1, 3, 0);
     trial.copy(3, 3, 0);
     trial.high_watermark(1, 4);  // Though broker-2 lacks it.
-    const auto told = trial.end_send(3, 3);
+    const auto script = trial.end_send(3, 3);
     trial.crash("broker-1");
     const auto elected = trial.elect(2, 1, {2, 3});
     const auto dropped = trial.truncate(3, 3);
     const auto missed = trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(events_of(verdict),
-                ElementsAre(written.value(), told.value() - 1, told.value(), told.value() + 1,
+                ElementsAre(written.value(), script.value() - 1, script.value(), script.value() + 1,
                             elected.value(), dropped.value(), missed.value()));
     EXPECT_EQ(verdict.witness[1].role, "first violation: replication.high-watermark");
     EXPECT_EQ(verdict.witness[2].role, "the promise");
@@ -191,7 +191,7 @@ TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
 /// A known cause explains only a loss that follows it, so the time of the loss matters.
 TEST(RemovalOfRecord, is_the_deletion_only_if_a_later_leader_brought_the_record_back) {
     for (const bool comes_back : {true, false}) {
-        ToldTrial trial;
+        ScriptedTrial trial;
         trial.begin();
         trial.write_one(0);
         trial.elect(2, 1, {2});
@@ -201,7 +201,7 @@ TEST(RemovalOfRecord, is_the_deletion_only_if_a_later_leader_brought_the_record_
         trial.finish();
         const state::Ledger& ledger = trial.judge().run_state().ledger();
         const std::uint32_t number = ledger.find_partition("orders-0");
-        const state::Logs::Partition& log = ledger.logs().at(number);
+        const state::WrittenBatches::Partition& log = ledger.logs().at(number);
         EXPECT_EQ(removal_of(ledger, {.partition = number, .offset = 0, .written = 0}),
                   comes_back ? log.deletion_of(0)->event : log.leaderships().back().event);
     }
@@ -210,15 +210,15 @@ TEST(RemovalOfRecord, is_the_deletion_only_if_a_later_leader_brought_the_record_
 // --- What is lost, and was not promised.
 
 TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].acks = 1;
-    ToldTrial loose(setup);
+    ScriptedTrial loose(setup);
     loose.begin();
     loose.write_one(0);
     loose.crash("broker-1");
     loose.elect(2, 1, {2, 3});
     loose.read({}, 0);
-    EXPECT_EQ(answer(loose), "violated");
+    EXPECT_EQ(respond(loose), "violated");
     EXPECT_THAT(loose.about(Property::kAckedSurvives).reason, HasSubstr("acks=1"));
     EXPECT_EQ(loose.finish().result, Result::kHeld);
 }
@@ -226,7 +226,7 @@ TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
 TEST_F(AckedSurvivesTest, the_loss_of_a_promised_record_comes_first) {
     trial.write_one(3);
     trial.read({0, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_THAT(verdict.summary, HasSubstr("producer-1/1 "));
     EXPECT_EQ(verdict.exposure.at("lost"), 2);
@@ -240,7 +240,7 @@ TEST_F(AckedSurvivesTest, an_unclean_election_that_nobody_allowed_is_no_exemptio
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2}, .unclean = true});
     trial.lead(2, 1, {2});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 /// The same topic, with unclean elections.
@@ -251,11 +251,11 @@ protected:
         for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
     }
     static RunConfig setup() {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.topics[0].unclean_leader_election = true;
         return setup;
     }
-    ToldTrial trial{setup()};
+    ScriptedTrial trial{setup()};
 };
 
 TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
@@ -266,7 +266,7 @@ TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
     trial.decide({.leader = 2, .leader_epoch = 2, .isr = {2}, .unclean = true});
     const auto elected = trial.lead(2, 2, {2});
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated unclean-leader-election");
+    EXPECT_EQ(respond(trial), "violated unclean-leader-election");
     const auto verdict = trial.about(Property::kAckedSurvives);
     EXPECT_EQ(verdict.reason,
               "broker-2 became the leader of orders-0 in epoch 2, although it was neither in the "
@@ -284,7 +284,7 @@ TEST_F(UncleanTest, an_unclean_election_does_not_exempt_what_came_after_it) {
     trial.lead(2, 2);
     trial.write(3, 2, 2);
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) {
@@ -296,7 +296,7 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     trial.truncate(2, 1);
     trial.truncate(3, 1);
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
+    EXPECT_EQ(respond(trial), "violated all-replicas-lose-data");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
               "broker-1 became the leader of orders-0 in epoch 1 after faults had destroyed "
               "records on all members of the ISR and the ELR: broker-1 lost power");
@@ -311,7 +311,7 @@ TEST_F(AckedSurvivesTest, a_loss_dates_from_the_election_after_which_no_leader_h
     trial.lose_from(1, 1);
     trial.elect(1, 3, {1});
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
+    EXPECT_EQ(respond(trial), "violated all-replicas-lose-data");
 }
 
 TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss) {
@@ -321,7 +321,7 @@ TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss)
     trial.load(1, 1);
     trial.elect(1, 1, {1, 2});
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
@@ -332,13 +332,13 @@ TEST_F(AckedSurvivesTest, an_eligible_leader_replica_counts_as_in_sync) {
     trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1}, .elr = {2}});
     trial.lead(1, 1, {1});
     trial.read({0}, 1);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 // --- What cannot be told.
 
 TEST_F(AckedSurvivesTest, without_a_final_read_the_result_is_undecided) {
-    EXPECT_EQ(answer(trial), "undecided*");
+    EXPECT_EQ(respond(trial), "undecided*");
     EXPECT_THAT(trial.about(Property::kAckedSurvives).summary,
                 HasSubstr("3 acknowledged records could not be checked: orders-0"));
 }
@@ -347,7 +347,7 @@ TEST_F(AckedSurvivesTest, a_partition_that_was_not_read_leaves_the_result_undeci
     trial.invoke(3);
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1, 2}, 3);
-    EXPECT_EQ(answer(trial), "undecided*");
+    EXPECT_EQ(respond(trial), "undecided*");
     EXPECT_THAT(trial.about(Property::kAckedSurvives).summary, HasSubstr("orders-1"));
 }
 
@@ -355,7 +355,7 @@ TEST_F(AckedSurvivesTest, a_loss_is_certain_whatever_was_not_read) {
     trial.invoke(3);
     trial.end_send(3, 0, model::SendOutcome::kOk, "", "producer-1", "orders-1");
     trial.read({0, 1}, 3);
-    EXPECT_EQ(answer(trial), "violated*");
+    EXPECT_EQ(respond(trial), "violated*");
 }
 
 }  // namespace

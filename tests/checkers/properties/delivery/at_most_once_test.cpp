@@ -159,10 +159,10 @@ void write_the_second_in_the_next_epoch(Script& script) {
 }
 
 /// Sends 0 and 1 are written, their leader loads its log, and the producer writes both again in its
-/// next epoch. `answered`: the first one was acknowledged before.
-void write_around_a_load(Script& script, bool answered) {
+/// next epoch. `responded`: the first one was acknowledged before.
+void write_around_a_load(Script& script, bool responded) {
     write_two_batches(script);
-    if (answered) script.ack(1, 0);
+    if (responded) script.ack(1, 0);
     script.load(1, 2);
     write_the_second_in_the_next_epoch(script);
 }
@@ -239,7 +239,7 @@ TEST(AtMostOnce, a_leader_that_copied_a_compacted_log_anew_knows_only_the_last_b
 
 /// Broker 1 was replaced without knowing it, and refuses a batch. Broker 2 writes send 0 in two
 /// epochs of the producer. `is_under_way`: send 0 had gone out before the refusal.
-std::string status_after_refusal_by_old_leader(bool is_under_way) {
+std::string status_after_rejection_by_old_leader(bool is_under_way) {
     Script script(Script::idempotent());
     const auto send_first = [&] {
         script.send(0);
@@ -266,9 +266,9 @@ std::string status_after_refusal_by_old_leader(bool is_under_way) {
 }
 
 TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
-    EXPECT_EQ(status_after_refusal_by_old_leader(true),
+    EXPECT_EQ(status_after_rejection_by_old_leader(true),
               "violated* rebootstrap-reaches-stale-leader");
-    EXPECT_EQ(status_after_refusal_by_old_leader(false), "violated*");
+    EXPECT_EQ(status_after_rejection_by_old_leader(false), "violated*");
 }
 
 /// Broker 1 writes send 0. Broker 2 is elected with a log that ends there, writes send 1 at offset

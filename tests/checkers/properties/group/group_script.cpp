@@ -159,7 +159,7 @@ void GroupScript::fetch_offset(std::optional<std::int64_t> offset, const Fetch& 
 }
 
 void GroupScript::offsets_high_watermark(std::string_view broker, std::int64_t to) {
-    tell(broker, ToldLog{1, "offsets-id", ""}.high_watermark_moved(0, to),
+    tell(broker, ScriptedReplicaLog{1, "offsets-id", ""}.high_watermark_moved(0, to),
          {{"records", trace().intern("__consumer_offsets-0"), 0, to}});
 }
 

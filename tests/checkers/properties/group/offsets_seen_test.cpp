@@ -1,4 +1,4 @@
-// Committed offsets as members see them, without any fact of a coordinator.
+// Committed offsets as members see them, without any event of a coordinator.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@ class MembersOnly : public GroupScript {
 public:
     MembersOnly() : GroupScript(setup()) { take("consumer-1", 0, model::PositionReason::kReset); }
 
-    void answer(std::int64_t offset, model::CommitOutcome outcome = model::CommitOutcome::kOk) {
+    void respond(std::int64_t offset, model::CommitOutcome outcome = model::CommitOutcome::kOk) {
         end_commit("consumer-1", begin_commit("consumer-1", offset), offset, outcome);
     }
     /// Returns the status of group.offsets-survive and of group.commit-monotonic.
@@ -37,22 +37,22 @@ private:
 TEST(OffsetsSeen, the_next_owner_may_begin_at_the_last_commit_or_at_one_without_an_answer) {
     for (const std::int64_t position : {4, 6}) {
         MembersOnly script;
-        script.answer(4);
-        script.answer(6, model::CommitOutcome::kUnknown);
+        script.respond(4);
+        script.respond(6, model::CommitOutcome::kUnknown);
         EXPECT_EQ(script.after_takeover(position), "held* held*");
     }
 }
 
 TEST(OffsetsSeen, an_older_acknowledged_offset_shows_a_loss) {
     MembersOnly script;
-    script.answer(2);
-    script.answer(4);
+    script.respond(2);
+    script.respond(4);
     EXPECT_EQ(script.after_takeover(2), "violated* held*");
 }
 
 TEST(OffsetsSeen, an_offset_that_nobody_committed_has_jumped) {
     MembersOnly script;
-    script.answer(4);
+    script.respond(4);
     EXPECT_EQ(script.after_takeover(5), "violated* held*");
     EXPECT_THAT(script.verdict(Property::kOffsetsSurvive).summary,
                 ::testing::EndsWith("jumped from 4 to 5"));
@@ -60,15 +60,15 @@ TEST(OffsetsSeen, an_offset_that_nobody_committed_has_jumped) {
 
 TEST(OffsetsSeen, an_older_offset_without_an_answer_was_committed_late) {
     MembersOnly script;
-    script.answer(2, model::CommitOutcome::kUnknown);
-    script.answer(4);
+    script.respond(2, model::CommitOutcome::kUnknown);
+    script.respond(4);
     EXPECT_EQ(script.after_takeover(2), "held* violated*");
 }
 
 TEST(OffsetsSeen, an_offset_may_be_gone_only_after_its_retention) {
     for (const std::int64_t seconds : {59, 60}) {
         MembersOnly script;
-        script.answer(4);
+        script.respond(4);
         script.pass(sim::Duration::seconds(seconds));
         EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset),
                   seconds == 60 ? "held* held*" : "violated* held*");

@@ -370,13 +370,13 @@ TEST_F(GroupPropertiesTest, the_last_commit_is_returned) {
 /// Offset 5 is asked for twice and written twice, with a late commit of offset 3 in between.
 class RepeatedCommitTest : public GroupPropertiesTest {
 protected:
-    std::string survival_after_answers(std::int64_t answers) {
+    std::string survival_after_responses(std::int64_t responses) {
         take("consumer-1", 0);
         begin_commit("consumer-1", 3);
         const std::int64_t first = begin_commit("consumer-1", 5);
         begin_commit("consumer-1", 5);
         for (const std::int64_t offset : {5, 3, 5}) write_offset(offset, 1);
-        for (std::int64_t i = 0; i < answers; ++i)
+        for (std::int64_t i = 0; i < responses; ++i)
             end_commit("consumer-1", first + i, 5, CommitOutcome::kOk);
         fetch_offset(3, {.require_stable = true});
         return status(Property::kOffsetsSurvive);
@@ -384,11 +384,11 @@ protected:
 };
 
 TEST_F(RepeatedCommitTest, the_first_answer_does_not_promise_the_second_record) {
-    EXPECT_EQ(survival_after_answers(1), "held*");
+    EXPECT_EQ(survival_after_responses(1), "held*");
 }
 
 TEST_F(RepeatedCommitTest, the_second_answer_promises_the_second_record) {
-    EXPECT_EQ(survival_after_answers(2), "violated*");
+    EXPECT_EQ(survival_after_responses(2), "violated*");
 }
 
 TEST_F(GroupPropertiesTest, an_offset_that_expired_is_not_returned) {
@@ -429,7 +429,7 @@ TEST_F(GroupPropertiesTest, a_stable_answer_must_not_be_older_either) {
 class CommitOfNewCoordinator : public GroupPropertiesTest {
 protected:
     /// Broker 2 commits an offset in epoch 1, and broker 1 does not return it.
-    std::string survival_after_answer_in(std::int32_t epoch) {
+    std::string survival_after_response_in(std::int32_t epoch) {
         take("consumer-1", 0);
         const std::int64_t number = begin_commit("consumer-1", 5);
         write_offset(5, 1, 1, "broker-2");
@@ -440,11 +440,11 @@ protected:
 };
 
 TEST_F(CommitOfNewCoordinator, is_unknown_to_a_replaced_one) {
-    EXPECT_EQ(survival_after_answer_in(0), "violated replaced-coordinator-answers");
+    EXPECT_EQ(survival_after_response_in(0), "violated replaced-coordinator-answers");
 }
 
 TEST_F(CommitOfNewCoordinator, must_be_known_to_the_next_one) {
-    EXPECT_EQ(survival_after_answer_in(2), "violated*");
+    EXPECT_EQ(survival_after_response_in(2), "violated*");
 }
 
 // --- liveness.group-stabilises, liveness.consumers-catch-up

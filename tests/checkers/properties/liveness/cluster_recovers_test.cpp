@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -22,7 +22,7 @@ protected:
         trial.phase(Phase::kHealing);
     }
     PropertyVerdict verdict() { return trial.about(Property::kClusterRecovers); }
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 // --- What it accepts.
@@ -30,7 +30,7 @@ protected:
 TEST_F(ClusterRecoversTest, holds_when_all_brokers_serve_again) {
     trial.healed(true);
     EXPECT_EQ(verdict().status, Status::kHeld);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(verdict().guaranteed, Guaranteed::kYes);
 }
 
 TEST_F(ClusterRecoversTest, holds_when_another_broker_leads) {
@@ -61,7 +61,7 @@ TEST_F(ClusterRecoversTest, a_follower_that_is_not_healed_may_stay_down) {
 }
 
 TEST(ClusterRecovers, without_a_fault_there_is_nothing_to_recover_from) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.phase(Phase::kHealing);
     trial.healed(true);
@@ -69,12 +69,12 @@ TEST(ClusterRecovers, without_a_fault_there_is_nothing_to_recover_from) {
 }
 
 TEST(ClusterRecovers, nothing_is_promised_while_faults_go_on) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.fault();
     const auto verdict = trial.about(Property::kClusterRecovers);
     EXPECT_EQ(verdict.status, Status::kVacuous);
-    EXPECT_EQ(verdict.promise, Promise::kNone);
+    EXPECT_EQ(verdict.guaranteed, Guaranteed::kNo);
 }
 
 // --- What it rejects.
@@ -137,10 +137,10 @@ TEST_F(ClusterRecoversTest, nothing_is_promised_if_all_members_of_isr_and_elr_ar
 }
 
 TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_are_down) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.nodes.push_back({.id = 4, .name = "controller-4", .is_broker = false});
     for (NodeSetup& node : setup.nodes) node.is_voter = false;
-    ToldTrial other(setup);
+    ScriptedTrial other(setup);
     other.begin();
     other.fault();
     other.phase(Phase::kHealing);
@@ -169,14 +169,14 @@ TEST_F(ClusterRecoversTest, is_promised_if_most_controllers_have_failed_without_
     trial.phase(model::Phase::kHealing);
     trial.decide({});
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
-    trial.strike_sync("broker-2", "fails");
+    trial.fire_at_sync("broker-2", "fails");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
-    trial.strike_sync("broker-3", "fails");
+    trial.fire_at_sync("broker-3", "fails");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
 }
 
 TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_directory) {
-    trial.strike_sync("broker-1", "fails");
+    trial.fire_at_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2, 3}});
@@ -186,7 +186,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_di
 }
 
 TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still_leads) {
-    trial.strike_sync("broker-1", "fails");
+    trial.fire_at_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
     trial.decide({.isr = {1, 2}});
     trial.healed(false, "the ISR of orders-0 is {1 2} of {1 2 3}");
@@ -194,7 +194,7 @@ TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still
 }
 
 TEST_F(ClusterRecoversTest, is_not_promised_if_a_directory_fails_again_after_a_restart) {
-    trial.strike_sync("broker-1", "fails");
+    trial.fire_at_sync("broker-1", "fails");
     for (int restarts = 0; restarts < 2; ++restarts) {
         trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
         trial.crash("broker-1");
@@ -206,7 +206,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_directory_fails_again_after_a_r
 
 TEST_F(ClusterRecoversTest, is_undecided_if_the_run_ended_too_early) {
     EXPECT_EQ(verdict().status, Status::kUndecided);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(verdict().guaranteed, Guaranteed::kYes);
 }
 
 }  // namespace

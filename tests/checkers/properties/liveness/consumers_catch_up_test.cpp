@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -21,7 +21,7 @@ protected:
         trial.assign("consumer-1");
     }
     void deliver(std::int64_t n, const char* to = "consumer-1") {
-        trial.deliver(to, n, ToldTrial::value_of(n));
+        trial.deliver(to, n, ScriptedTrial::value_of(n));
     }
     /// All was healed, the reader has read records 0 to 2, and consumers were waited for.
     void end(bool whole = true) {
@@ -36,7 +36,7 @@ protected:
                                                    .epoch = 1,
                                                    .offset = 9,
                                                    .topic = "orders",
-                                                   .topic_id = ToldTrial::kTopicId});
+                                                   .topic_id = ScriptedTrial::kTopicId});
     }
     /// consumer-1 passes markers or aborted records.
     void pass(std::int64_t from, std::int64_t to) {
@@ -45,7 +45,7 @@ protected:
     }
     PropertyVerdict verdict() { return trial.about(Property::kConsumersCatchUp); }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 // --- What it accepts.
@@ -54,7 +54,7 @@ TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_got_all_records) {
     for (std::int64_t n = 0; n < 3; ++n) deliver(n);
     end();
     EXPECT_EQ(verdict().status, Status::kHeld);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(verdict().guaranteed, Guaranteed::kYes);
 }
 
 TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_got_only_the_last_record) {
@@ -118,9 +118,9 @@ TEST_F(ConsumersCatchUpTest, holds_if_no_record_is_at_the_end_offset) {
 }
 
 TEST(ConsumersCatchUp, a_consumer_that_reads_what_comes_later_may_have_got_nothing) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.consumers[0].from_earliest = false;
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.assign("consumer-1");
     trial.phase(Phase::kHealing);
     trial.read({0}, 1);
@@ -144,7 +144,7 @@ TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_passes_records_without_retu
     EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
-void throttle_for(ToldTrial& trial, sim::Duration time) {
+void throttle_for(ScriptedTrial& trial, sim::Duration time) {
     const sim::Duration second = sim::Duration::seconds(1);
     trial.tell("broker-1",
                model::QuotaCharged{0, second, 11, second, sim::HostId(9), sim::Port(1), "alice",
@@ -289,11 +289,11 @@ TEST_F(CatchUpAfterTruncation, holds_for_a_consumer_that_got_a_record_after_the_
 
 TEST(ConsumersCatchUp, a_position_beyond_the_end_holds_only_if_the_nodes_show_no_truncation) {
     for (const bool sees_nodes : {true, false}) {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.sees_nodes = sees_nodes;
-        ToldTrial trial(setup);
+        ScriptedTrial trial(setup);
         trial.assign("consumer-1");
-        trial.deliver("consumer-1", 4, ToldTrial::value_of(4));
+        trial.deliver("consumer-1", 4, ScriptedTrial::value_of(4));
         trial.phase(Phase::kFinalCheck);
         trial.read({0}, 1);
         trial.awaited(true);
@@ -309,7 +309,7 @@ TEST_F(ConsumersCatchUpTest, is_undecided_for_a_partition_that_was_not_read) {
     trial.healed(true);
     trial.awaited(true);
     EXPECT_EQ(verdict().status, Status::kUndecided);
-    EXPECT_EQ(verdict().promise, Promise::kPromised);
+    EXPECT_EQ(verdict().guaranteed, Guaranteed::kYes);
 }
 
 TEST_F(ConsumersCatchUpTest, is_undecided_for_a_run_that_did_not_wait) {
@@ -323,7 +323,7 @@ TEST_F(ConsumersCatchUpTest, is_undecided_for_a_cluster_that_did_not_recover) {
     deliver(0);
     end(false);
     EXPECT_EQ(verdict().status, Status::kUndecided);
-    EXPECT_EQ(verdict().promise, Promise::kNone);
+    EXPECT_EQ(verdict().guaranteed, Guaranteed::kNo);
     EXPECT_EQ(verdict().reason, "the cluster did not recover: orders-0 has no leader");
 }
 

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -17,7 +17,7 @@ using sim::Duration;
 class SendsEndTest : public testing::Test {
 protected:
     static RunConfig setup() {
-        RunConfig setup = ToldTrial::usual();
+        RunConfig setup = ScriptedTrial::usual();
         setup.producers[0].max_block = Duration::seconds(2);
         setup.producers[0].delivery_timeout = Duration::seconds(3);
         return setup;
@@ -30,7 +30,7 @@ protected:
     }
 
     int alarms = 0;
-    ToldTrial trial{setup(), {.on_violation = [this](Property) { alarms += 1; }}};
+    ScriptedTrial trial{setup(), {.on_violation = [this](Property) { alarms += 1; }}};
 };
 
 // --- What it accepts.
@@ -145,11 +145,11 @@ TEST_F(SendsEndTest, a_short_pause_does_not_exempt_a_late_send) {
 /// Returns the verdict on a send that times out after two minutes. The cluster recovers after
 /// `outage` with that ISR. If `denied_for` is given, the producer is denied access for the last
 /// time that long after the recovery.
-Status after_timeout(Duration outage, const ToldTrial::Brokers& isr,
+Status after_timeout(Duration outage, const ScriptedTrial::Brokers& isr,
                      std::optional<Duration> denied_for = std::nullopt) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].delivery_timeout = Duration::seconds(120);
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.invoke(0);
     trial.wait(outage);
@@ -159,7 +159,7 @@ Status after_timeout(Duration outage, const ToldTrial::Brokers& isr,
         trial.wait(*denied_for);
         trial.tell("broker-1", model::LoginFailed{trial.host("producer-1"), sim::Port{40000},
                                                   model::LoginFailure::kWrongPassword, "alice"});
-        trial.tell("producer-1", model::ClientRefused{"SASL_AUTHENTICATION_FAILED"});
+        trial.tell("producer-1", model::ClientRejected{"SASL_AUTHENTICATION_FAILED"});
     }
     trial.wait(Duration::seconds(120) - outage - denied_for.value_or(Duration::zero()));
     trial.end_send(0, std::nullopt, SendOutcome::kInfo, "REQUEST_TIMED_OUT", "producer-1", "");
@@ -180,10 +180,10 @@ TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute)
 
 /// Returns true if a producer counts as stuck. Its initTransactions() times out `after` the
 /// recovery of the cluster, which has that ISR.
-bool is_stuck_at_start(Duration after, const ToldTrial::Brokers& isr, bool gets_id) {
-    RunConfig setup = ToldTrial::usual();
+bool is_stuck_at_start(Duration after, const ScriptedTrial::Brokers& isr, bool gets_id) {
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].transactional_id = "pay";
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.elect(1, 1, isr);
     trial.healed(true);
@@ -201,9 +201,9 @@ TEST(StuckProducer, must_get_its_id_within_a_minute_if_all_partitions_are_writab
 }
 
 TEST(StuckProducer, is_awaited_until_it_has_its_id_or_counts_as_stuck) {
-    RunConfig setup = ToldTrial::usual();
+    RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].transactional_id = "pay";
-    ToldTrial trial(setup);
+    ScriptedTrial trial(setup);
     trial.begin();
     trial.healed(true);
     EXPECT_TRUE(trial.judge().is_pending()) << "the call has not even timed out yet";

@@ -110,7 +110,7 @@ void write_the_second(Script& script, Script::Altered altered) {
 
 TEST(OffsetStable, an_offset_may_be_given_anew_after_a_legal_loss) {
     using Altered = Script::Altered;
-    for (const Altered altered : {Altered::kNo, Altered::kAsTold}) {
+    for (const Altered altered : {Altered::kNo, Altered::kAsReported}) {
         Script script;
         lose_the_first(script, altered);
         script.read("consumer-1", {{0, 0}});
@@ -127,7 +127,7 @@ TEST(OffsetStable, an_offset_may_be_given_anew_after_a_legal_loss) {
 
 TEST(OffsetStable, a_legal_loss_exempts_none_of_the_records_written_after_it) {
     using Altered = Script::Altered;
-    for (const Altered altered : {Altered::kNo, Altered::kAsTold}) {
+    for (const Altered altered : {Altered::kNo, Altered::kAsReported}) {
         Script script;
         lose_the_first(script, altered);
         write_the_second(script, altered);

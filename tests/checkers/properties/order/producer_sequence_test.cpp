@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -23,7 +23,7 @@ protected:
         return trial.tell(
             "broker-" + std::to_string(broker),
             model::BatchAppended{.broker = broker,
-                                 .topic_id = ToldTrial::kTopicId,
+                                 .topic_id = ScriptedTrial::kTopicId,
                                  .base = batch.base,
                                  .end = batch.base + batch.count,
                                  .leader_epoch = 0,
@@ -39,7 +39,7 @@ protected:
     }
     void append_marker(std::int64_t offset, std::int64_t epoch, model::AppendedBy origin) {
         trial.tell("broker-1", model::BatchAppended{.broker = 1,
-                                                    .topic_id = ToldTrial::kTopicId,
+                                                    .topic_id = ScriptedTrial::kTopicId,
                                                     .base = offset,
                                                     .end = offset + 1,
                                                     .leader_epoch = 0,
@@ -54,7 +54,7 @@ protected:
     }
     void truncate(std::int64_t from, std::int64_t to) {
         trial.tell("broker-1", model::LogTruncated{.broker = 1,
-                                                   .topic_id = ToldTrial::kTopicId,
+                                                   .topic_id = ScriptedTrial::kTopicId,
                                                    .from = from,
                                                    .to = to,
                                                    .log_start = 0,
@@ -63,7 +63,7 @@ protected:
     }
     void rebuild(std::int64_t at, std::int64_t last_sequence) {
         trial.tell("broker-1", model::ProducerStatesRebuilt{.broker = 1,
-                                                            .topic_id = ToldTrial::kTopicId,
+                                                            .topic_id = ScriptedTrial::kTopicId,
                                                             .at = at,
                                                             .producer_ids = {7},
                                                             .producer_epochs = {0},
@@ -72,14 +72,14 @@ protected:
                                                             .txn_first_offsets = {-1}});
     }
     void forget(std::int64_t producer) {
-        trial.tell("broker-1",
-                   model::ProducersExpired{
-                       .broker = 1, .topic_id = ToldTrial::kTopicId, .producer_ids = {producer}});
+        trial.tell("broker-1", model::ProducersExpired{.broker = 1,
+                                                       .topic_id = ScriptedTrial::kTopicId,
+                                                       .producer_ids = {producer}});
     }
     PropertyVerdict verdict() { return trial.about(Property::kProducerSequence); }
     Status status() { return verdict().status; }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
 };
 
 // --- What it accepts.
@@ -225,7 +225,7 @@ TEST_F(ProducerSequenceTest, rejects_another_producer_that_was_forgotten_is_no_e
 TEST_F(ProducerSequenceTest, rejects_a_duplicate_that_the_log_does_not_have) {
     append({.base = 0, .count = 2, .sequence = 0});
     trial.tell("broker-1", model::DuplicateRecognized{.broker = 1,
-                                                      .topic_id = ToldTrial::kTopicId,
+                                                      .topic_id = ScriptedTrial::kTopicId,
                                                       .base = 5,
                                                       .end = 7,
                                                       .producer_id = 7,

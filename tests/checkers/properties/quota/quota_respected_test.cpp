@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -36,14 +36,14 @@ protected:
         charge.key = key;
         charge.amount = amount;
         charge.throttle = Duration::seconds(throttle_s);
-        charge.refused = key != kIn && throttle_s > 0;
+        charge.rejected = key != kIn && throttle_s > 0;
         trial.tell("broker-1", charge);
         charge.clock += charge.throttle;
         trial.wait(charge.throttle);
     }
     PropertyVerdict verdict() { return trial.about(Property::kQuotaRespected); }
 
-    ToldTrial trial;
+    ScriptedTrial trial;
     std::int64_t end = 0;
     model::QuotaCharged charge{0,
                                Duration::zero(),
@@ -141,7 +141,7 @@ TEST_F(QuotaRespectedTest, rejects_fetches_that_can_never_pass) {
     for (int i = 0; i < 3; ++i) request(kOut, 18'000, 8);
     const PropertyVerdict found = verdict();
     EXPECT_THAT(found.summary, HasSubstr("gets no records"));
-    EXPECT_EQ(found.promise, Promise::kPromised);
+    EXPECT_EQ(found.guaranteed, Guaranteed::kYes);
 }
 
 TEST_F(QuotaRespectedTest, a_single_batch_above_the_quota_of_all_windows_is_not_promised) {
@@ -150,7 +150,7 @@ TEST_F(QuotaRespectedTest, a_single_batch_above_the_quota_of_all_windows_is_not_
     for (int i = 0; i < 3; ++i) request(kOut, 18'000, 8);
     const PropertyVerdict found = verdict();
     EXPECT_TRUE(found.has_violation());
-    EXPECT_EQ(found.promise, Promise::kNone);
+    EXPECT_EQ(found.guaranteed, Guaranteed::kNo);
 }
 
 TEST_F(QuotaRespectedTest, accepts_empty_responses_between_fetches_that_pass) {

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "tests/checkers/properties/told_trial.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/model/text_equality.h"
 
 namespace assize::checkers {
@@ -33,7 +33,7 @@ struct Rule {
 };
 
 /// broker-1 serves a client, and broker-3 is the controller.
-class SecureTrial : public ToldTrial {
+class SecureTrial : public ScriptedTrial {
 public:
     explicit SecureTrial(bool allows_everyone = false) {
         tell("broker-1", model::AuthorizerStarted{1, "User:admin; User:node", allows_everyone});
@@ -85,7 +85,7 @@ public:
     /// Returns the summary of a broken promise, or else the status.
     std::string outcome(Property property) {
         const PropertyVerdict verdict = about(property);
-        const bool is_broken = verdict.has_violation() && verdict.promise == Promise::kPromised;
+        const bool is_broken = verdict.has_violation() && verdict.guaranteed == Guaranteed::kYes;
         return is_broken ? std::string(verdict.summary) : std::string(to_string(verdict.status));
     }
 
@@ -95,13 +95,13 @@ public:
 };
 
 TEST(Security, a_cluster_without_it_promises_nothing) {
-    ToldTrial trial;
+    ScriptedTrial trial;
     trial.begin();
     trial.write(0);
     for (const Property each :
          {Property::kAuthenticated, Property::kAuthorized, Property::kAclsSurvive}) {
         EXPECT_EQ(trial.about(each).status, Status::kVacuous);
-        EXPECT_EQ(trial.about(each).promise, Promise::kNone);
+        EXPECT_EQ(trial.about(each).guaranteed, Guaranteed::kNo);
     }
 }
 
@@ -224,9 +224,9 @@ TEST(Authorized, only_the_answer_of_kafkas_rules_is_accepted) {
             SecureTrial trial(each.allows_everyone);
             for (const Rule& acl : each.acls) trial.add(acl);
             trial.apply();
-            Rule answer = each.right;
-            answer.allows = allows;
-            trial.ask(answer);
+            Rule response = each.right;
+            response.allows = allows;
+            trial.ask(response);
             EXPECT_EQ(trial.outcome(Property::kAuthorized) == "held", allows == each.right.allows)
                 << "case " << &each - cases;
         }
@@ -268,7 +268,7 @@ TEST(Authorized, a_node_that_lacks_a_revocation_is_reported_with_the_time_and_br
     trial.add({}), trial.apply(), trial.remove("0"), trial.apply("broker-3");
     trial.wait(2_s), trial.ask({}), trial.wait(5500_ms), trial.ask({});
     const PropertyVerdict verdict = trial.about(Property::kAuthorized);
-    EXPECT_EQ(verdict.promise, Promise::kNone);
+    EXPECT_EQ(verdict.guaranteed, Guaranteed::kNo);
     EXPECT_EQ(verdict.summary,
               "broker-1 still allowed User:alice Write on Topic:orders up to 7.5 s after that was "
               "revoked");
@@ -348,7 +348,7 @@ TEST(Authorized, a_change_of_a_key_and_a_deletion_of_records_need_their_own_righ
         t.tell("broker-1", model::ConfigChanged{1, 1, 9, "topic", "orders", "segment.ms", "1"});
     };
     static constexpr auto remove = [](SecureTrial& t) {
-        t.tell("broker-1", model::LogStartMoved{1, ToldTrial::kTopicId, 0, 1,
+        t.tell("broker-1", model::LogStartMoved{1, ScriptedTrial::kTopicId, 0, 1,
                                                 model::LogStartReason::kDeleteRecords});
     };
     static constexpr Rule kConfigure{true, "User:admin", AclAction::kAlterConfigs};
@@ -379,9 +379,9 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
           "held"},
          {[](auto& t) { t.remove("0"), acknowledge(t, true); },
           "was acknowledged, and is not committed"},
-         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no ACL 0", true}); },
+         {[](auto& t) { t.tell("broker-1", model::MetadataRejected{1, "no ACL 0", true}); },
           "broker-1 stopped"},  // KAFKA-13889
-         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no topic"}); }, "held"},
+         {[](auto& t) { t.tell("broker-1", model::MetadataRejected{1, "no topic"}); }, "held"},
          {[](auto& t) {
               t.add({}), t.apply("broker-3"),
                   t.tell("broker-3",
@@ -405,59 +405,59 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
 
 // --- Refusals.
 
-TEST(AccessRefusals, a_denial_names_the_acl_to_add_or_to_remove) {
+TEST(AccessRejections, a_denial_names_the_acl_to_add_or_to_remove) {
     SecureTrial trial;
     trial.add({false, "User:*", AclAction::kAll, "pay", AclPattern::kPrefixed});
     trial.apply();
     trial.ask({false}), trial.ask({false});
     trial.ask({false, "User:CN=a b\x1b", AclAction::kRead, "payments"});
     trial.ask({false, "User:bob"}, AccessQuestion::kOptional);
-    const std::vector<AccessRefusal>& all = trial.finish().run_impact.refusals;
+    const std::vector<AccessRejection>& all = trial.finish().run_impact.rejections;
     ASSERT_EQ(all.size(), 2u);
     EXPECT_EQ(all[0].reason,
               "User:alice was denied Write on Topic:orders, because no ACL allows it");
-    EXPECT_EQ(all[0].remedy,
+    EXPECT_EQ(all[0].fix,
               "if this access is intended, run: kafka-acls --add --allow-principal User:alice "
               "--operation Write --topic orders");
     EXPECT_EQ(all[0].times, 2);
     EXPECT_EQ(all[1].principal, "User:CN=a b?");
-    EXPECT_EQ(all[1].remedy,
+    EXPECT_EQ(all[1].fix,
               "if this access is intended, run: kafka-acls --remove --deny-principal 'User:*' "
               "--operation All --topic pay --resource-pattern-type prefixed");
 }
 
-TEST(AccessRefusals, an_expired_certificate_is_named_with_its_date) {
+TEST(AccessRejections, an_expired_certificate_is_named_with_its_date) {
     SecureTrial trial;
     trial.tell("producer-1",
                model::LoginFailed{trial.peer, kClientPort, LoginFailure::kCertificateExpired,
                                   "CN=broker-1", "CN=ca", 1'767'225'605'000});
-    const AccessRefusal refusal = trial.finish().run_impact.refusals.at(0);
-    EXPECT_EQ(refusal.reason,
+    const AccessRejection rejection = trial.finish().run_impact.rejections.at(0);
+    EXPECT_EQ(rejection.reason,
               "producer-1 rejected the certificate CN=broker-1, because it expired at 2026-01-01 "
               "00:00:05 UTC");
-    EXPECT_THAT(refusal.remedy, HasSubstr("renew"));
+    EXPECT_THAT(rejection.fix, HasSubstr("renew"));
 }
 
-TEST(AccessRefusals, an_expired_login_has_two_possible_causes) {
+TEST(AccessRejections, an_expired_login_has_two_possible_causes) {
     SecureTrial trial;
     trial.tell("broker-1",
                model::LoginFailed{trial.peer, kClientPort, LoginFailure::kLoginExpired, "alice"});
-    const AccessRefusal refusal = trial.finish().run_impact.refusals.at(0);
-    EXPECT_THAT(refusal.remedy, HasSubstr("does not re-authenticate"));
-    EXPECT_THAT(refusal.remedy, HasSubstr("waited behind a slow one"));
+    const AccessRejection rejection = trial.finish().run_impact.rejections.at(0);
+    EXPECT_THAT(rejection.fix, HasSubstr("does not re-authenticate"));
+    EXPECT_THAT(rejection.fix, HasSubstr("waited behind a slow one"));
 }
 
-TEST(AccessRefusals, only_a_client_that_is_still_refused_after_healing_may_be_stuck) {
+TEST(AccessRejections, only_a_client_that_is_still_refused_after_healing_may_be_stuck) {
     SecureTrial trial;
     const auto caveats = [&](const char* client) {
         return trial.caveats(Anomaly::kConsumerBehind, {.client = client});
     };
     trial.peer = trial.host("consumer-1");
     trial.ask({false});
-    trial.tell("consumer-1", model::ClientRefused{"TOPIC_AUTHORIZATION_FAILED"});
+    trial.tell("consumer-1", model::ClientRejected{"TOPIC_AUTHORIZATION_FAILED"});
     trial.phase(model::Phase::kHealing), trial.wait(1_s), trial.healed(true);
     EXPECT_EQ(caveats("consumer-1"), "");
-    trial.tell("consumer-1", model::ClientRefused{"TOPIC_AUTHORIZATION_FAILED"});
+    trial.tell("consumer-1", model::ClientRejected{"TOPIC_AUTHORIZATION_FAILED"});
     EXPECT_EQ(caveats("consumer-1"), "access-refused");
     EXPECT_EQ(caveats("consumer-2"), "");
 }

@@ -80,7 +80,7 @@ TEST(PipelineDelivery, a_long_legal_run_is_held) {
           Property::kOrderProducer, Property::kNoSkip}) {
         const PropertyVerdict& found = *verdict.find(name);
         EXPECT_EQ(found.status, Status::kHeld) << to_string(name) << " " << found.summary;
-        EXPECT_EQ(found.promise, Promise::kPromised) << to_string(name) << " " << found.reason;
+        EXPECT_EQ(found.guaranteed, Guaranteed::kYes) << to_string(name) << " " << found.reason;
     }
     ASSERT_EQ(verdict.pipelines.size(), 1u);
     EXPECT_EQ(verdict.pipelines[0].processed_once, 1000);

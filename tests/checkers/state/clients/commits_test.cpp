@@ -13,10 +13,10 @@ namespace {
 class PendingOffsetTest : public testing::Test {
 protected:
     template <class F>
-    void tell(const F& fact) {
+    void tell(const F& event) {
         const sim::About about{.changed = sim::Changed::kYes};
-        commits.on(fact, sim::Event{sim::EventId(1), sim::Instant::origin(), std::nullopt, about,
-                                    sim::kFactKind<F>, &fact});
+        commits.on(event, sim::Event{sim::EventId(1), sim::Instant::origin(), std::nullopt, about,
+                                     sim::kEventKind<F>, &event});
     }
 
     /// `epoch`: that of the record which the second coordinator has in place of the offset.

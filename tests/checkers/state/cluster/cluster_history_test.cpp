@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/checkers/invariants/told.h"
+#include "tests/checkers/invariants/scripted_cluster.h"
 
 namespace assize::checkers {
 namespace {
@@ -16,21 +16,21 @@ protected:
     void delete_orders() {
         model::TopicDeleted deleted{};
         deleted.topic = "orders";
-        deleted.topic_id = Told::kTopicId;
-        told.tell(4, deleted);
+        deleted.topic_id = ScriptedCluster::kTopicId;
+        script.tell(4, deleted);
     }
 
-    Told told;
-    const ProcessHistory& processes = told.box().history().processes;
-    const PartitionHistory& partitions = told.box().history().partitions;
+    ScriptedCluster script;
+    const ProcessHistory& processes = script.box().history().processes;
+    const PartitionHistory& partitions = script.box().history().partitions;
 };
 
 TEST_F(ClusterHistoryTest, a_restart_keeps_the_deaths_of_a_process) {
-    told.create(1);
-    told.lose_power(1);
+    script.create(1);
+    script.lose_power(1);
     const ProcessHistory::Process& process = processes.find("b1");
     EXPECT_EQ(process.why_down(), "no power");
-    told.start(1);
+    script.start(1);
     EXPECT_EQ(process.why_down(), "");
     EXPECT_EQ(process.starts.size(), 2u);
     ASSERT_EQ(process.deaths.size(), 1u);
@@ -46,21 +46,21 @@ TEST_F(ClusterHistoryTest, a_process_that_never_ran_is_neither_running_nor_dead)
 }
 
 TEST_F(ClusterHistoryTest, a_crash_ends_a_pause) {
-    told.tell(1, sim::ProcessPaused{});
+    script.tell(1, sim::ProcessPaused{});
     EXPECT_FALSE(processes.is_running("b1"));
-    told.wait(sim::Duration::seconds(2));
-    told.crash(1);
-    told.start(1);
+    script.wait(sim::Duration::seconds(2));
+    script.crash(1);
+    script.start(1);
     EXPECT_TRUE(processes.is_running("b1"));
     EXPECT_TRUE(processes.find("b1").paused_for == sim::Duration::seconds(2));
 }
 
 TEST_F(ClusterHistoryTest, a_log_that_is_shorter_after_a_restart_has_dropped_records) {
-    told.create(1);
-    told.append(1, {0, 5, 0});
-    told.lose_power(1);
-    told.start(1);
-    told.load(1, {.log_end = 0});
+    script.create(1);
+    script.append(1, {0, 5, 0});
+    script.lose_power(1);
+    script.start(1);
+    script.load(1, {.log_end = 0});
     const auto& drops = partitions.events_of("orders-0").drops;
     ASSERT_EQ(drops.size(), 1u);
     EXPECT_TRUE(drops[0].broker == BrokerId(1));
@@ -68,17 +68,18 @@ TEST_F(ClusterHistoryTest, a_log_that_is_shorter_after_a_restart_has_dropped_rec
 }
 
 TEST_F(ClusterHistoryTest, a_topic_that_is_created_again_has_new_partitions) {
-    told.create(1);
-    told.append(1, {0, 5, 0});
+    script.create(1);
+    script.append(1, {0, 5, 0});
     delete_orders();
-    told.append(2, {0, 1, 0}, AppendedBy::kClient, "orders-0", "second-id");
-    told.append(1, {5, 6, 0});  // Broker 1 has not applied the deletion yet.
+    script.append(2, {0, 1, 0}, AppendedBy::kClient, "orders-0", "second-id");
+    script.append(1, {5, 6, 0});  // Broker 1 has not applied the deletion yet.
 
     ASSERT_EQ(partitions.with_label("orders-0").size(), 2u);
     EXPECT_EQ(partitions.known("orders-0", "")->topic_id, "second-id");
-    EXPECT_EQ(partitions.known("orders-0", Told::kTopicId)->find(model::BrokerId(1))->end,
-              model::Offset(6));
-    EXPECT_TRUE(partitions.deletion_of(Told::kTopicId));
+    EXPECT_EQ(
+        partitions.known("orders-0", ScriptedCluster::kTopicId)->find(model::BrokerId(1))->end,
+        model::Offset(6));
+    EXPECT_TRUE(partitions.deletion_of(ScriptedCluster::kTopicId));
     EXPECT_FALSE(partitions.deletion_of("second-id"));
 
     const PartitionEvents& events = partitions.events_of("orders-0");

@@ -10,8 +10,8 @@ using wire::ErrorCode;
 const MemberIdentity kAlice{.member_id = "alice", .generation = 3};
 
 /// Returns a member with an assignment.
-ClassicMember stable_member() {
-    ClassicMember member;
+ClassicMemberMachine stable_member() {
+    ClassicMemberMachine member;
     member.on_prepared();
     member.on_join_sent();
     EXPECT_TRUE(member.on_joined(kAlice));
@@ -20,8 +20,8 @@ ClassicMember stable_member() {
     return member;
 }
 
-TEST(ClassicMember, joins_with_the_id_that_the_coordinator_gives_it) {
-    ClassicMember member;
+TEST(ClassicMemberMachine, joins_with_the_id_that_the_coordinator_gives_it) {
+    ClassicMemberMachine member;
     EXPECT_TRUE(member.must_join());
     member.on_join_sent();
     EXPECT_EQ(member.on_join_error(ErrorCode::kMemberIdRequired, {}, "alice"),
@@ -30,37 +30,37 @@ TEST(ClassicMember, joins_with_the_id_that_the_coordinator_gives_it) {
     EXPECT_TRUE(member.must_join());
 }
 
-TEST(ClassicMember, has_to_join_again_when_the_group_rebalances) {
-    ClassicMember member = stable_member();
+TEST(ClassicMemberMachine, has_to_join_again_when_the_group_rebalances) {
+    ClassicMemberMachine member = stable_member();
     EXPECT_FALSE(member.must_join());
     EXPECT_TRUE(member.on_heartbeat(ErrorCode::kRebalanceInProgress, kAlice));
     EXPECT_TRUE(member.must_join());
     EXPECT_TRUE(member.must_prepare());
-    EXPECT_EQ(member.state(), MemberState::kStable);  // It can commit until it joins.
+    EXPECT_EQ(member.state(), JoinState::kStable);  // It can commit until it joins.
     EXPECT_EQ(member.identity(), kAlice);
 }
 
-TEST(ClassicMember, keeps_its_id_when_only_its_generation_is_over) {
-    ClassicMember member = stable_member();
+TEST(ClassicMemberMachine, keeps_its_id_when_only_its_generation_is_over) {
+    ClassicMemberMachine member = stable_member();
     EXPECT_TRUE(member.on_heartbeat(ErrorCode::kIllegalGeneration, kAlice));
     EXPECT_EQ(member.identity(), MemberIdentity{.member_id = "alice"});
 
     member = stable_member();
     EXPECT_TRUE(member.on_heartbeat(ErrorCode::kUnknownMemberId, kAlice));
     EXPECT_EQ(member.identity(), MemberIdentity());
-    EXPECT_EQ(member.state(), MemberState::kUnjoined);
+    EXPECT_EQ(member.state(), JoinState::kUnjoined);
 }
 
-TEST(ClassicMember, ignores_errors_about_an_older_generation) {
-    ClassicMember member = stable_member();
+TEST(ClassicMemberMachine, ignores_errors_about_an_older_generation) {
+    ClassicMemberMachine member = stable_member();
     const MemberIdentity older{.member_id = "alice", .generation = 2};
     EXPECT_TRUE(member.on_heartbeat(ErrorCode::kIllegalGeneration, older));
     EXPECT_EQ(member.identity(), kAlice);
     EXPECT_FALSE(member.must_join());
 }
 
-TEST(ClassicMember, fails_a_late_commit_for_good_only_if_it_does_not_join_already) {
-    ClassicMember member = stable_member();
+TEST(ClassicMemberMachine, fails_a_late_commit_for_good_only_if_it_does_not_join_already) {
+    ClassicMemberMachine member = stable_member();
     EXPECT_EQ(member.on_commit_error(ErrorCode::kRebalanceInProgress, kAlice),
               ErrorCode::kRebalanceInProgress);
     EXPECT_TRUE(member.must_join());
@@ -77,8 +77,9 @@ TEST(ClassicMember, fails_a_late_commit_for_good_only_if_it_does_not_join_alread
     EXPECT_EQ(member.identity(), MemberIdentity());
 }
 
-TEST(ClassicMember, tries_again_at_once_after_a_rebalance_and_later_when_the_coordinator_is_away) {
-    ClassicMember member;
+TEST(ClassicMemberMachine,
+     tries_again_at_once_after_a_rebalance_and_later_when_the_coordinator_is_away) {
+    ClassicMemberMachine member;
     member.on_join_sent();
     const auto next_after = [&](ErrorCode error) { return member.on_join_error(error, {}, ""); };
     EXPECT_EQ(next_after(ErrorCode::kUnknownMemberId), NextAttempt::kAtOnce);
@@ -89,8 +90,8 @@ TEST(ClassicMember, tries_again_at_once_after_a_rebalance_and_later_when_the_coo
     EXPECT_EQ(next_after(ErrorCode::kGroupMaxSizeReached), NextAttempt::kWhenPolled);
 }
 
-TEST(ClassicMember, does_not_go_on_with_a_join_after_it_has_left) {
-    ClassicMember member;
+TEST(ClassicMemberMachine, does_not_go_on_with_a_join_after_it_has_left) {
+    ClassicMemberMachine member;
     member.on_join_sent();
     member.on_left("the consumer is closed");
     EXPECT_FALSE(member.on_joined(kAlice));

@@ -20,8 +20,8 @@ ModernMember new_member() {
     return member;
 }
 
-ModernMember::Response answer(std::int32_t epoch,
-                              std::optional<std::vector<std::int32_t>> partitions = std::nullopt) {
+ModernMember::Response respond(std::int32_t epoch,
+                               std::optional<std::vector<std::int32_t>> partitions = std::nullopt) {
     ModernMember::Response response{.member_id = "alice", .member_epoch = epoch};
     if (!partitions) return response;
     response.assignment = ModernMember::Response::Assignment();
@@ -36,11 +36,11 @@ ModernMember::Response answer(std::int32_t epoch,
 ModernMember member_with(const std::vector<std::int32_t>& partitions) {
     ModernMember member = new_member();
     member.heartbeat(kTopics);
-    member.on_answer(answer(2, partitions));
+    member.on_response(respond(2, partitions));
     member.on_reconciliation_begun();
     member.on_reconciled(member.target());
     member.heartbeat(kTopics);
-    member.on_answer(answer(2));
+    member.on_response(respond(2));
     EXPECT_EQ(member.state(), ModernState::kStable);
     return member;
 }
@@ -54,7 +54,7 @@ TEST(ModernMember, says_everything_when_it_joins_and_then_only_what_has_changed)
     EXPECT_EQ(first.server_assignor, "uniform");
     EXPECT_EQ(first.topic_partitions, std::vector<ModernMember::Request::TopicPartition>());
 
-    member.on_answer(answer(2, {{}}));
+    member.on_response(respond(2, {{}}));
     EXPECT_EQ(member.state(), ModernState::kStable);
     const auto second = member.heartbeat(kTopics);
     EXPECT_EQ(second.member_epoch, 2);
@@ -69,7 +69,7 @@ TEST(ModernMember, says_everything_when_it_joins_and_then_only_what_has_changed)
 TEST(ModernMember, acknowledges_an_assignment_once_it_is_in_effect) {
     ModernMember member = new_member();
     member.heartbeat(kTopics);
-    member.on_answer(answer(2, {{0, 1}}));
+    member.on_response(respond(2, {{0, 1}}));
     EXPECT_EQ(member.state(), ModernState::kReconciling);
     EXPECT_EQ(member.heartbeat(kTopics).topic_partitions, std::nullopt);
 
@@ -83,10 +83,10 @@ TEST(ModernMember, acknowledges_an_assignment_once_it_is_in_effect) {
 
 TEST(ModernMember, goes_on_to_a_newer_target_after_the_present_one) {
     ModernMember member = member_with({0, 1});
-    member.on_answer(answer(2, {{0}}));
+    member.on_response(respond(2, {{0}}));
     member.on_reconciliation_begun();
     const Partitions first = member.target();
-    member.on_answer(answer(3, {{0, 1}}));  // It gets the partition back that it gives up.
+    member.on_response(respond(3, {{0, 1}}));  // It gets the partition back that it gives up.
     EXPECT_EQ(member.state(), ModernState::kReconciling);
     member.on_reconciled(first);
     EXPECT_EQ(member.heartbeat(kTopics).topic_partitions->front().partitions,
@@ -96,8 +96,8 @@ TEST(ModernMember, goes_on_to_a_newer_target_after_the_present_one) {
 
 TEST(ModernMember, acknowledges_a_target_that_has_changed_back_before_it_was_reconciled) {
     ModernMember member = member_with({0});
-    member.on_answer(answer(3, {{0, 1}}));
-    member.on_answer(answer(3, {{0}}));
+    member.on_response(respond(3, {{0, 1}}));
+    member.on_response(respond(3, {{0}}));
     ASSERT_EQ(member.state(), ModernState::kReconciling);
     member.on_reconciliation_begun();
     member.on_reconciled(member.target());

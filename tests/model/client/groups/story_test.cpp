@@ -47,7 +47,7 @@ public:
     }
 
     std::string operator()(const Words& words) {
-        told_.clear();
+        reported_.clear();
         const std::string& verb = words.at(0);
         if (verb == "topic") make_topic(words);
         if (verb == "write") write(words);
@@ -70,7 +70,7 @@ public:
         if (verb == "metadata") tell(members_.at(words.at(1)).application->group_metadata());
         if (verb == "crash") crash_coordinator();
         if (verb == "restore") cluster().restart(crashed_);
-        return told_;
+        return reported_;
     }
 
 private:
@@ -79,7 +79,7 @@ private:
         sim::Process* process;
     };
 
-    void tell(const std::string& line) { told_ += line + "\n"; }
+    void tell(const std::string& line) { reported_ += line + "\n"; }
     sim::Process& process(const Words& words) { return *members_.at(words.at(1)).process; }
 
     void make_topic(const Words& words) {
@@ -140,7 +140,7 @@ private:
     void tell_committed() {
         outside([this](sim::Fiber& fiber) {
             Admin admin(fiber, cluster().bootstrap(), {});
-            const auto offsets = admin.group_offsets(fiber, "readers", RequireStable::kYes);
+            const auto offsets = admin.group_offsets(fiber, "readers", StableOffsets::kYes);
             if (!offsets) return tell(std::string(to_string(offsets.error().code)));
             for (const auto& [partition, committed] : *offsets) {
                 tell(fmt::format("{} {}", to_string(partition), committed.offset.value()));
@@ -176,7 +176,7 @@ private:
 
     std::map<std::string, Member> members_;
     std::string crashed_;
-    std::string told_;
+    std::string reported_;
 };
 
 void expect_consumers_story(const std::string& name) {

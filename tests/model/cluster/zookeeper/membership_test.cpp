@@ -16,7 +16,7 @@ TEST(ZkMembership, a_cluster_starts_with_one_server_or_with_five) {
         ASSERT_TRUE(world.start());
         EXPECT_EQ(std::ssize(world.cluster().names()), 2 + servers);
         EXPECT_TRUE(world.cluster().is_zookeeper(*world.cluster().zookeeper_leader()));
-        EXPECT_EQ(world.facts().of("broker_registered"), 2u);
+        EXPECT_EQ(world.events().of("broker_registered"), 2u);
     }
 }
 
@@ -41,7 +41,7 @@ TEST(ZkMembership, a_broker_without_zookeeper_exits_after_the_connection_timeout
     EXPECT_TRUE(world.cluster().process("broker-1").alive());
     world.sim().run_for(3_s);
     EXPECT_FALSE(world.cluster().process("broker-1").alive());
-    EXPECT_EQ(world.facts().of("node_failed"), 1u);
+    EXPECT_EQ(world.events().of("node_failed"), 1u);
 }
 
 TEST(ZkMembership, a_restarted_broker_exits_while_its_old_session_lives) {
@@ -52,7 +52,7 @@ TEST(ZkMembership, a_restarted_broker_exits_while_its_old_session_lives) {
     world.sim().run_for(100_ms);
     world.cluster().restart(name);
     EXPECT_TRUE(world.until_ended(name, 2_s));
-    EXPECT_EQ(world.facts().of("broker_registration_failed"), 1u);
+    EXPECT_EQ(world.events().of("broker_registration_failed"), 1u);
 
     world.sim().run_for(5_s);
     ASSERT_TRUE(world.start());
@@ -71,7 +71,7 @@ TEST(ZkMembership, a_broker_whose_session_expires_registers_again_without_a_rest
         EXPECT_TRUE(world.until_isr_has(3));
         EXPECT_EQ(world.produce("orders", {name}), ErrorCode::kNone);
     }
-    EXPECT_EQ(world.facts().of("node_failed"), 0u);
+    EXPECT_EQ(world.events().of("node_failed"), 0u);
 }
 
 TEST(ZkMembership, a_leader_without_a_session_keeps_its_role_but_commits_nothing) {
@@ -105,7 +105,7 @@ TEST(ZkMembership, a_controlled_shutdown_moves_the_leader_and_closes_the_session
         ASSERT_TRUE(world.start(2_s));
         EXPECT_TRUE(world.until_isr_has(3));
     }
-    EXPECT_EQ(world.facts().of("broker_registration_failed"), 0u);
+    EXPECT_EQ(world.events().of("broker_registration_failed"), 0u);
 }
 
 TEST(ZkMembership, the_last_member_of_an_isr_shuts_down_after_all_attempts) {
@@ -152,8 +152,8 @@ TEST(ZkMembership, a_broker_exits_if_zookeeper_has_another_cluster_id) {
     world.cluster().restart("zookeeper-1");
     EXPECT_FALSE(world.start(10_s));
     EXPECT_FALSE(world.cluster().process("broker-1").alive());
-    EXPECT_EQ(world.facts().of("node_failed"), 1u);
-    EXPECT_EQ(world.facts().of("log_directory_failed"), 0u);
+    EXPECT_EQ(world.events().of("node_failed"), 1u);
+    EXPECT_EQ(world.events().of("log_directory_failed"), 0u);
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ TEST(ZkCluster, brokers_serve_records_and_keep_their_sessions_while_zookeeper_is
     ASSERT_TRUE(world.start());
     world.sim().run_for(10_s);
     EXPECT_EQ(world.leader(), leader);
-    EXPECT_EQ(world.facts().of("broker_registered"), 3u);
+    EXPECT_EQ(world.events().of("broker_registered"), 3u);
 }
 
 TEST(ZkCluster, a_changed_setting_reaches_the_leader_and_a_restarted_broker) {
@@ -45,7 +45,7 @@ TEST(ZkCluster, a_changed_setting_reaches_the_leader_and_a_restarted_broker) {
     ASSERT_TRUE(world.until_ended(absent));
     EXPECT_EQ(world.produce("orders", {"a"}), ErrorCode::kNone);
     world.as_admin([](sim::Fiber& fiber, client::Admin& admin) {
-        EXPECT_TRUE(admin.alter_config(fiber, client::ConfigResource::kTopic, "orders",
+        EXPECT_TRUE(admin.alter_config(fiber, client::ConfigTarget::kTopic, "orders",
                                        "min.insync.replicas", "3"));
     });
     world.sim().run_for(500_ms);
@@ -64,7 +64,7 @@ TEST(ZkCluster, a_topic_that_is_created_again_has_none_of_its_old_records_and_se
     ZkWorld world;
     EXPECT_EQ(world.produce("orders", {"old"}), ErrorCode::kNone);
     world.as_admin([](sim::Fiber& fiber, client::Admin& admin) {
-        EXPECT_TRUE(admin.alter_config(fiber, client::ConfigResource::kTopic, "orders",
+        EXPECT_TRUE(admin.alter_config(fiber, client::ConfigTarget::kTopic, "orders",
                                        "max.message.bytes", "1"));
         EXPECT_TRUE(admin.delete_topic(fiber, "orders"));
     });

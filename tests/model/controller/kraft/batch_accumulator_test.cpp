@@ -75,13 +75,13 @@ TEST(BatchAccumulatorTest, an_atomic_append_is_never_split) {
 TEST(BatchAccumulatorTest, what_does_not_fit_is_refused_and_takes_no_offset) {
     BatchAccumulator batches = accumulator();
     EXPECT_EQ(batches.append(records(12), Atomicity::kOneBatch, now(1_s)),
-              tl::make_unexpected(AppendError::kTooLarge));
+              tl::make_unexpected(RaftAppendError::kTooLarge));
     EXPECT_EQ(batches.append(records(1, 1'500), Atomicity::kAnyBatches, now(1_s)),
-              tl::make_unexpected(AppendError::kTooLarge));
+              tl::make_unexpected(RaftAppendError::kTooLarge));
     EXPECT_TRUE(batches.append(records(8), Atomicity::kAnyBatches, now(1_s)));
     EXPECT_TRUE(batches.append(records(8), Atomicity::kAnyBatches, now(1_s)));
     EXPECT_EQ(batches.append(records(8), Atomicity::kAnyBatches, now(1_s)),
-              tl::make_unexpected(AppendError::kTooMuchQueued));
+              tl::make_unexpected(RaftAppendError::kTooMuchQueued));
     drained(batches);
     EXPECT_EQ(batches.append(records(1), Atomicity::kAnyBatches, now(1_s))->first, Offset(56));
 }

@@ -79,14 +79,15 @@ public:
         snapshots_loaded_ += 1;
     }
     void on_leader_change(const LeaderAndEpoch& leader) override {
-        if (told_ && leader.epoch < told_->epoch) complain_("a listener is told of an older epoch");
-        told_ = leader;
+        if (reported_ && leader.epoch < reported_->epoch)
+            complain_("a listener is told of an older epoch");
+        reported_ = leader;
         uncommitted_ = committed_;
     }
-    void on_end() override { told_ = std::nullopt; }
+    void on_end() override { reported_ = std::nullopt; }
 
-    bool leads() const { return told_ && told_->leader == node_; }
-    LeaderEpoch epoch() const { return told_->epoch; }
+    bool leads() const { return reported_ && reported_->leader == node_; }
+    LeaderEpoch epoch() const { return reported_->epoch; }
     std::int64_t committed() const { return committed_; }
     std::int64_t next_offset() const { return next_offset_; }
     int snapshots_loaded() const { return snapshots_loaded_; }
@@ -95,7 +96,7 @@ public:
     void increment(RaftNode& raft) {
         if (!leads()) return;
         const auto appended =
-            raft.append(told_->epoch, {encode(uncommitted_ + 1)}, Atomicity::kAnyBatches);
+            raft.append(reported_->epoch, {encode(uncommitted_ + 1)}, Atomicity::kAnyBatches);
         if (appended) uncommitted_ += 1;
     }
 
@@ -119,7 +120,7 @@ private:
     std::int64_t uncommitted_ = 0;
     std::int64_t snapshot_offset_ = 0;
     int snapshots_loaded_ = 0;
-    std::optional<LeaderAndEpoch> told_;
+    std::optional<LeaderAndEpoch> reported_;
 };
 
 }  // namespace assize::model::kraft

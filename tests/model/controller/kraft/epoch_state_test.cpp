@@ -18,9 +18,9 @@ constexpr MonotonicInstant at(std::int64_t seconds) {
 constexpr Deadlines kDeadlines{.election = at(100), .fetch = at(200)};
 
 /// Node 1 of the voters 1, 2 and 3.
-const Membership kVoter{.self = {.id = BrokerId(1), .directory_id = Uuid(0, 7)},
-                        .voters = VoterSet::of({BrokerId(1), BrokerId(2), BrokerId(3)})};
-const Membership kObserver{.self = {.id = BrokerId(9)}, .voters = kVoter.voters};
+const RaftIdentity kVoter{.self = {.id = BrokerId(1), .directory_id = Uuid(0, 7)},
+                          .voters = VoterSet::of({BrokerId(1), BrokerId(2), BrokerId(3)})};
+const RaftIdentity kObserver{.self = {.id = BrokerId(9)}, .voters = kVoter.voters};
 const ReplicaKey kTwo{.id = BrokerId(2)};
 
 LeaderProgress progress() {
@@ -57,8 +57,9 @@ std::map<std::string, EpochState> all_states() {
          state({.epoch = five, .voted = kVoter.self}, Candidate{tally(false), at(50)})},
         {"candidate that won",
          state({.epoch = five, .voted = kVoter.self}, Candidate{tally(true), at(50)})},
-        {"leader", state({.epoch = five, .leader = one, .voted = kVoter.self}, Leader{progress()})},
-        {"follower of 2", state({.epoch = five, .leader = two}, Follower{at(50), true})},
+        {"leader",
+         state({.epoch = five, .leader = one, .voted = kVoter.self}, LeaderRole{progress()})},
+        {"follower of 2", state({.epoch = five, .leader = two}, FollowerRole{at(50), true})},
         {"resigned",
          state({.epoch = five, .leader = one, .voted = kVoter.self}, Resigned{at(50), {}, {}})},
     };

@@ -100,7 +100,7 @@ private:
 
 using Scenario = std::function<void(Trial&)>;
 
-/// The types of facts in all trials of a scenario, and the reasons of state changes.
+/// The types of events in all trials of a scenario, and the reasons of state changes.
 class Coverage final : public sim::TraceSubscriber {
 public:
     void on_event(const sim::Event& event) override {
@@ -108,7 +108,7 @@ public:
         if (const auto* change = event.as<KraftStateChanged>()) {
             seen_[std::string(to_string(change->reason))] += 1;
         }
-        if (const auto* vote = event.as<KraftVoteAnswered>(); vote && !vote->granted) {
+        if (const auto* vote = event.as<KraftVoteDecided>(); vote && !vote->granted) {
             seen_[vote->pre_vote ? "pre_vote_refused" : "vote_refused"] += 1;
         }
         if (const auto* snapshot = event.as<KraftSnapshotCreated>();
@@ -136,7 +136,7 @@ private:
 };
 
 /// Runs a scenario with seeds 1 to 100, or with $ASSIZE_SEED.
-/// Fails if these facts did not occur for any seed, because the scenario would test nothing.
+/// Fails if these events did not occur for any seed, because the scenario would test nothing.
 void try_seeds(const Sizes& sizes, const Scenario& scenario,
                const std::vector<std::string>& must_be_seen = {}) {
     Coverage coverage;

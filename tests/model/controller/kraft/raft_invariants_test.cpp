@@ -10,7 +10,7 @@ namespace {
 
 using Maybe = std::optional<std::int32_t>;
 
-/// Facts of a quorum of 1, 2 and 3, with the observer 9. They are valid, except those that a test
+/// Events of a quorum of 1, 2 and 3, with the observer 9. They are valid, except those that a test
 /// adds.
 class Story {
 public:
@@ -20,8 +20,8 @@ public:
     }
 
     template <class F>
-    void tell(const F& fact) {
-        trace_.emit(sim::Instant::origin(), std::nullopt, fact,
+    void tell(const F& event) {
+        trace_.emit(sim::Instant::origin(), std::nullopt, event,
                     sim::About{.changed = sim::Changed::kYes});
     }
     void started(int node, std::int32_t epoch = 0, std::int64_t start = 0, std::int64_t end = 0,
@@ -75,17 +75,17 @@ public:
     };
     void grants(int node, int candidate, std::int32_t epoch, bool pre_vote, Logs candidates,
                 Logs own, Maybe own_epoch = {}) {
-        tell(KraftVoteAnswered{.node = node,
-                               .candidate = candidate,
-                               .pre_vote = pre_vote,
-                               .granted = true,
-                               .error = 0,
-                               .epoch = epoch,
-                               .own_epoch = own_epoch.value_or(epoch),
-                               .candidate_last_epoch = candidates.last_epoch,
-                               .candidate_log_end = candidates.end,
-                               .own_last_epoch = own.last_epoch,
-                               .own_log_end = own.end});
+        tell(KraftVoteDecided{.node = node,
+                              .candidate = candidate,
+                              .pre_vote = pre_vote,
+                              .granted = true,
+                              .error = 0,
+                              .epoch = epoch,
+                              .own_epoch = own_epoch.value_or(epoch),
+                              .candidate_last_epoch = candidates.last_epoch,
+                              .candidate_log_end = candidates.end,
+                              .own_last_epoch = own.last_epoch,
+                              .own_log_end = own.end});
     }
     void wins(int node, std::int32_t epoch, bool pre_vote, std::vector<std::int32_t> granted) {
         tell(KraftElectionWon{.node = node,

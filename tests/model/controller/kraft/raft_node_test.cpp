@@ -78,14 +78,14 @@ TEST(RaftNodeTest, only_the_leader_of_the_epoch_appends) {
     ASSERT_TRUE(world.run_until([&] { return world.some_reached(10); }));
     const int leader = world.leader().value();
     const LeaderEpoch epoch = world.counter(leader)->epoch();
-    const auto refused = tl::make_unexpected(AppendError::kNotLeader);
+    const auto rejected = tl::make_unexpected(RaftAppendError::kNotLeader);
     const std::vector<wire::Bytes> record{Counter::encode(1)};
     for (int node = 0; node < 3; ++node) {
         if (node == leader) continue;
-        EXPECT_EQ(world.raft(node)->append(epoch, record, Atomicity::kAnyBatches), refused);
+        EXPECT_EQ(world.raft(node)->append(epoch, record, Atomicity::kAnyBatches), rejected);
     }
     const LeaderEpoch before(epoch.value() - 1);
-    EXPECT_EQ(world.raft(leader)->append(before, record, Atomicity::kAnyBatches), refused);
+    EXPECT_EQ(world.raft(leader)->append(before, record, Atomicity::kAnyBatches), rejected);
 }
 
 TEST(RaftNodeTest, a_leader_whose_voters_are_all_gone_resigns) {

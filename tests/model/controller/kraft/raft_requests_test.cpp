@@ -37,15 +37,15 @@ public:
         return response.value();
     }
 
-    Requester requester(int id) const {
+    RaftSender requester(int id) const {
         return {.cluster_id = "test", .self = {.id = BrokerId(id), .directory_id = kSomeDirectory}};
     }
     /// Returns a response such as "NONE epoch=3 leader=1 granted".
     std::string vote(const wire::VoteRequest& request) {
         const auto response = ask(request);
         if (response.error_code != ErrorCode::kNone) return show(response.error_code);
-        const auto& answer = *only_partition(response);
-        return show(standing_of(answer)) + (answer.vote_granted ? " granted" : "");
+        const auto& reply = *only_partition(response);
+        return show(standing_of(reply)) + (reply.vote_granted ? " granted" : "");
     }
     std::string begin(const wire::BeginQuorumEpochRequest& request) {
         const auto response = ask(request);
@@ -237,7 +237,7 @@ public:
         world_.run_until([&] { return response.has_value(); }, 2_s);
         return response.value();
     }
-    Requester requester() const { return {.cluster_id = "test", .self = {.id = BrokerId(8)}}; }
+    RaftSender requester() const { return {.cluster_id = "test", .self = {.id = BrokerId(8)}}; }
     wire::FetchRequest fetch_from(std::int64_t offset, std::int32_t last_epoch) {
         return fetch_request(
             requester(), {.current_epoch = epoch_,
@@ -336,7 +336,7 @@ TEST(RaftRequestsTest, a_node_that_stopped_is_not_available) {
     const LeaderEpoch epoch = raft.leader_and_epoch().epoch;
     raft.shut_down(500_ms);
     EXPECT_EQ(raft.append(epoch, {Counter::encode(1)}, Atomicity::kAnyBatches),
-              tl::make_unexpected(AppendError::kNotLeader));
+              tl::make_unexpected(RaftAppendError::kNotLeader));
 }
 
 }  // namespace

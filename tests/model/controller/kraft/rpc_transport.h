@@ -82,7 +82,7 @@ inline rpc::Handler handler_of(RaftNode& node) {
                                                const rpc::RequestContext& context,
                                                wire::Reader& body, std::type_identity<Request>) {
         const auto request = wire::decode<Request>(body, context.header.api_version);
-        if (!request) return rpc::HandlerResult::close(RefusalReason::kBadBody);
+        if (!request) return rpc::HandlerResult::close(RejectionReason::kBadBody);
         return rpc::HandlerResult::with(context, node.handle(fiber, *request));
     };
     return [handle](sim::Fiber& fiber, const rpc::RequestContext& context, wire::Reader& body) {
@@ -100,7 +100,7 @@ inline rpc::Handler handler_of(RaftNode& node) {
             case wire::ApiKey::kFetchSnapshot:
                 return handle(fiber, context, body,
                               std::type_identity<wire::FetchSnapshotRequest>());
-            default: return rpc::HandlerResult::close(RefusalReason::kFailedWithoutAnswer);
+            default: return rpc::HandlerResult::close(RejectionReason::kFailedWithoutAnswer);
         }
     };
 }

@@ -66,9 +66,9 @@ public:
     QuorumStory& operator=(const QuorumStory&) = delete;
 
     std::string operator()(const Words& words) {
-        const std::string answer = act(words);
+        const std::string response = act(words);
         EXPECT_TRUE(world_.healthy()) << world_.complaints();
-        return changes_.take() + answer;
+        return changes_.take() + response;
     }
 
 private:

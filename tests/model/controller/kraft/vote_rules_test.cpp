@@ -10,8 +10,8 @@ namespace {
 
 using sim::MonotonicInstant;
 
-const Membership kElector{.self = {.id = BrokerId(1)},
-                          .voters = VoterSet::of({BrokerId(1), BrokerId(2), BrokerId(3)})};
+const RaftIdentity kElector{.self = {.id = BrokerId(1)},
+                            .voters = VoterSet::of({BrokerId(1), BrokerId(2), BrokerId(3)})};
 const ReplicaKey kOther{.id = BrokerId(2), .directory_id = Uuid(0, 2)};
 const ReplicaKey kWipedTwo{.id = BrokerId(2), .directory_id = Uuid(0, 22)};
 constexpr LogPosition kOwnLog{.epoch = LeaderEpoch(3), .offset = Offset(10)};
@@ -58,9 +58,10 @@ TEST(VoteRulesTest, each_state_answers_a_candidate_that_is_up_to_date) {
         {"prospective, knows the leader", in_epoch_five(Prospective{tally(), kLater}, 3), false,
          true},
         {"candidate", in_epoch_five(Candidate{tally(), kLater}, {}, kElector.self), false, true},
-        {"leader", in_epoch_five(Leader{progress}, 1), false, false},
-        {"follower that has not fetched", in_epoch_five(Follower{kLater, false}, 3), false, true},
-        {"follower that has fetched", in_epoch_five(Follower{kLater, true}, 3), false, false},
+        {"leader", in_epoch_five(LeaderRole{progress}, 1), false, false},
+        {"follower that has not fetched", in_epoch_five(FollowerRole{kLater, false}, 3), false,
+         true},
+        {"follower that has fetched", in_epoch_five(FollowerRole{kLater, true}, 3), false, false},
         {"resigned", in_epoch_five(Resigned{kLater, {}, {}}, 1), false, true},
     };
     for (const Row& row : rows) {
@@ -80,7 +81,7 @@ TEST(VoteRulesTest, a_later_epoch_outweighs_a_longer_log) {
 }
 
 TEST(VoteRulesTest, an_observer_grants_nothing) {
-    const Membership observer{.self = {.id = BrokerId(9)}, .voters = kElector.voters};
+    const RaftIdentity observer{.self = {.id = BrokerId(9)}, .voters = kElector.voters};
     const EpochState open = in_epoch_five(Unattached{kLater});
     EXPECT_FALSE(can_grant_vote(observer, open, VoteKind::kStandard, kOther, kOwnLog, kOwnLog));
     EXPECT_FALSE(can_grant_vote(observer, open, VoteKind::kPreVote, kOther, kOwnLog, kOwnLog));

@@ -4,8 +4,8 @@
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
-#include "model/facts/zk.h"
-#include "model/facts/zookeeper.h"
+#include "model/events/zk.h"
+#include "model/events/zookeeper.h"
 #include "model/planted_bug_list.h"
 #include "model/wire/messages/alter_partition.h"
 #include "model/znodes/kafka_zk_client.h"
@@ -269,7 +269,7 @@ TEST_F(ZkController, write_is_refused_and_nothing_is_sent_after_the_controller_e
                          znodes::encode_topic({Uuid(1, 2), {{.replicas = {BrokerId(2)}}}})));
     EXPECT_EQ(state(), "none");
     EXPECT_EQ(sent_to(2), "");
-    EXPECT_EQ(world_->facts().of("controller_write_fenced"), 1u);
+    EXPECT_EQ(world_->events().of("controller_write_fenced"), 1u);
 }
 
 TEST_F(ZkController, controller_whose_session_expired_resigns_and_registers_again) {
@@ -279,7 +279,7 @@ TEST_F(ZkController, controller_whose_session_expired_resigns_and_registers_agai
     run_for(21_s);
     cluster().resume("broker-1");
     run_for(5_s);
-    EXPECT_EQ(world_->facts().of("controller_resigned"), 1u);
+    EXPECT_EQ(world_->events().of("controller_resigned"), 1u);
     EXPECT_NE(cluster().active_controller(), BrokerId(1));
     EXPECT_GT(tool(Request::exists(znodes::broker_path(BrokerId(1)))).stat.czxid, before);
 }

@@ -27,7 +27,7 @@ protected:
                 .isr = to_broker_ids(isr)};
     }
 
-    Partition partition_{.assignment = {.replicas = to_broker_ids({1, 2, 3})}};
+    ControlledPartition partition_{.assignment = {.replicas = to_broker_ids({1, 2, 3})}};
     std::optional<BrokerId> shutting_down_;
 };
 

@@ -17,8 +17,8 @@ namespace {
 namespace group = assize::model::group;
 using nlohmann::json;
 
-group::Subscription subscription_of(const json& member) {
-    group::Subscription subscription{
+group::MemberSubscription subscription_of(const json& member) {
+    group::MemberSubscription subscription{
         .topics = member.at("topics"), .instance_id = {}, .owned_partitions = {}, .generation = {}};
     for (const json& owned : member.at("owned")) {
         subscription.owned_partitions.push_back({owned.at(0), owned.at(1)});
@@ -27,27 +27,27 @@ group::Subscription subscription_of(const json& member) {
     return subscription;
 }
 
-json answer_to(const json& question) {
+json response_to(const json& question) {
     const std::string name = question.at("assignor");
     group::Subscriptions subscriptions;
     for (const auto& [id, member] : question.at("members").items()) {
         subscriptions.emplace(id, subscription_of(member));
     }
     const group::PartitionCounts partitions = question.at("partitions");
-    json answer = json::object();
+    json response = json::object();
     for (const auto& [member, assigned] :
          group::find_client_assignor(name)->assign(partitions, subscriptions)) {
-        answer[member] = json::array();
-        for (const auto& each : assigned) answer[member].push_back({each.topic, each.partition});
+        response[member] = json::array();
+        for (const auto& each : assigned) response[member].push_back({each.topic, each.partition});
     }
-    return answer;
+    return response;
 }
 
 }  // namespace
 
 int main() {
     for (std::string line; std::getline(std::cin, line);) {
-        fmt::print("{}\n", answer_to(json::parse(line)).dump());
+        fmt::print("{}\n", response_to(json::parse(line)).dump());
     }
     return 0;
 }

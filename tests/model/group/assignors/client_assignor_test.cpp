@@ -12,7 +12,7 @@
 namespace assize::model::group {
 namespace {
 
-bool is_subscribed(const Subscription& subscription, const std::string& topic) {
+bool is_subscribed(const MemberSubscription& subscription, const std::string& topic) {
     return std::ranges::count(subscription.topics, topic) > 0;
 }
 
@@ -121,8 +121,8 @@ RC_GTEST_PROP(CooperativeStickyAssignor, moves_a_partition_only_after_it_was_giv
 
 const PartitionCounts kOrders{{"orders", 2}};
 
-Subscription owner_of(std::vector<std::int32_t> partitions, std::int32_t generation) {
-    Subscription member{
+MemberSubscription owner_of(std::vector<std::int32_t> partitions, std::int32_t generation) {
+    MemberSubscription member{
         .topics = {"orders"}, .instance_id = {}, .owned_partitions = {}, .generation = generation};
     for (const std::int32_t each : partitions) member.owned_partitions.push_back({"orders", each});
     return member;

@@ -41,7 +41,7 @@ inline Subscriptions any_subscriptions(const PartitionCounts& partitions) {
     const auto shared = any_topics(partitions);
     Subscriptions subscriptions;
     for (std::size_t i = 0, count = below(9) + 1; i < count; ++i) {
-        Subscription subscription;
+        MemberSubscription subscription;
         subscription.topics = alike ? shared : any_topics(partitions);
         if (below(4) == 0) subscription.instance_id = "i" + std::to_string(10 - i);
         subscriptions["m" + std::to_string(i)] = subscription;

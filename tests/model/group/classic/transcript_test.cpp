@@ -48,7 +48,7 @@ public:
 
     std::string operator()(const Words& words) {
         const std::string& verb = words.at(0);
-        told_.clear();
+        reported_.clear();
         if (verb == "id" || verb == "join" || verb == "returns") join(verb, words);
         if (verb == "sync") sync(words);
         if (verb == "heartbeat") heartbeat(words);
@@ -59,7 +59,7 @@ public:
         if (verb == "lost") finish({wire::ErrorCode::kNotEnoughReplicas, false});
         if (verb == "reload") reload();
         if (verb == "state") return state();
-        return told_;
+        return reported_;
     }
 
 private:
@@ -151,7 +151,7 @@ private:
 
     void carry_out() {
         Effects effects = groups_->take_effects();
-        for (const Reply& reply : effects.replies) answer(reply);
+        for (const WaiterReply& reply : effects.replies) respond(reply);
         if (effects.records.empty()) return;
         written_ = std::move(effects);
         if (!holds_) finish({wire::ErrorCode::kNone, true});
@@ -171,7 +171,7 @@ private:
         groups_->on_unloaded();
         carry_out();
         start();
-        for (const coordinator::Record& record : log_) {
+        for (const coordinator::CoordinatorRecord& record : log_) {
             groups_->replay(*coordinator::decode_key<wire::GroupMetadataKey>(record.key),
                             record.value
                                 ? coordinator::decode_value<wire::GroupMetadataValue>(*record.value)
@@ -188,7 +188,7 @@ private:
     }
 
     void tell(const std::string& name, std::string_view what) {
-        told_ += fmt::format("{}: {}\n", name, what);
+        reported_ += fmt::format("{}: {}\n", name, what);
     }
 
     std::string name_of(const std::string& id) const {
@@ -197,7 +197,7 @@ private:
         return named == ids_.end() ? "a stranger" : named->first;
     }
 
-    void answer(const Reply& reply) {
+    void respond(const WaiterReply& reply) {
         const std::string& name = waiters_[static_cast<std::size_t>(reply.to.value())];
         if (const auto* synced = std::get_if<wire::SyncGroupResponse>(&reply.response)) {
             const bool ok = synced->error_code == wire::ErrorCode::kNone;
@@ -238,8 +238,8 @@ private:
     std::vector<std::string> waiters_;
     Effects written_;
     bool holds_ = false;
-    std::vector<coordinator::Record> log_;
-    std::string told_;
+    std::vector<coordinator::CoordinatorRecord> log_;
+    std::string reported_;
 };
 
 void expect_story(const std::string& name, const config::BrokerConfig& config = {}) {

@@ -106,7 +106,7 @@ public:
     }
 
 private:
-    void append(const std::vector<coordinator::Record>& records) {
+    void append(const std::vector<coordinator::CoordinatorRecord>& records) {
         for (const auto& record : records) {
             if (coordinator::type_of(record.key) == wire::GroupMetadataKey::kRecordId) {
                 classic_.reset();
@@ -125,7 +125,7 @@ private:
 
     ConsumerGroupSettings settings_;
     ConsumerGroups groups_;
-    std::vector<coordinator::Record> log_;
+    std::vector<coordinator::CoordinatorRecord> log_;
     std::optional<wire::GroupMetadataValue> classic_;
     metadata::MetadataImage image_;
     sim::Duration since_start_ = sim::Duration::zero();

@@ -112,8 +112,8 @@ TEST(Migration, a_classic_member_need_not_rejoin_before_the_next_target_assignme
 TEST(Migration, a_group_is_downgraded_when_its_last_member_of_the_new_protocol_leaves) {
     GroupWorld world = world_with_orders();
     world.heartbeat(modern_join("bob"));
-    const auto refused = world.join(classic_join("", subscription()));
-    EXPECT_EQ(refused.error_code, ErrorCode::kMemberIdRequired);
+    const auto rejected = world.join(classic_join("", subscription()));
+    EXPECT_EQ(rejected.error_code, ErrorCode::kMemberIdRequired);
     EXPECT_EQ(world.join(classic_join("alice", subscription())).generation_id, 3);
     EXPECT_EQ(world.sync(classic_sync("alice", 3)).assignment, assignment({}));
 

@@ -44,10 +44,10 @@ Words split(const std::string& text, char separator) {
 class ModernGroupStory {
 public:
     std::string operator()(const Words& words) {
-        const std::string answer = act(words);
+        const std::string response = act(words);
         world_->wait(sim::Duration::zero());  // What the coordinator does beside the request.
         EXPECT_EQ(world_->loaded().groups(), world_->groups().groups());
-        return answer;
+        return response;
     }
 
 private:
@@ -127,9 +127,9 @@ private:
         if (response.error_code != wire::ErrorCode::kNone) {
             return fmt::format("error: {}", to_string(response.error_code));
         }
-        std::string answer = fmt::format("epoch {}", response.member_epoch);
-        if (response.assignment) answer += ": " + text_of(response.assignment->topic_partitions);
-        return answer;
+        std::string reply = fmt::format("epoch {}", response.member_epoch);
+        if (response.assignment) reply += ": " + text_of(response.assignment->topic_partitions);
+        return reply;
     }
 
     template <class Topics>

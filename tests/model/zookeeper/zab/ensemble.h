@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/facts/zab.h"
+#include "model/events/zab.h"
 #include "model/zookeeper/zab/peer.h"
 #include "sim/disk/disk.h"
 #include "sim/host.h"
@@ -23,7 +23,7 @@ using Words = std::vector<std::string>;
 
 /// A server whose state is a list of words. A transaction appends one.
 struct WordServer final : StateMachine {
-    WordServer(sim::Fiber& fiber, Options options, Words& confirmed_words)
+    WordServer(sim::Fiber& fiber, PeerOptions options, Words& confirmed_words)
         : peer(fiber, std::move(options), *this), confirmed(confirmed_words) {}
 
     void apply(const Transaction& transaction, std::optional<RequestId> request) override {
@@ -41,7 +41,7 @@ struct WordServer final : StateMachine {
         for (std::string word; text >> word;) words.push_back(word);
         return true;
     }
-    void on_serving(Role) override {}
+    void on_serving(PeerRole) override {}
     void on_stopped_serving() override {}
     void on_request(Origin origin, const wire::Bytes& request) override {
         peer.propose(request, origin);
@@ -53,8 +53,8 @@ struct WordServer final : StateMachine {
         heard.emplace_back(reply.text());
     }
     wire::Bytes ping_reply() override { return std::exchange(next_ping_reply, {}); }
-    void on_answer(RequestId, const wire::Bytes& answer) override {
-        heard.emplace_back(answer.text());
+    void on_response(RequestId, const wire::Bytes& response) override {
+        heard.emplace_back(response.text());
     }
     void on_synced(RequestId) override { words_at_sync = words; }
 
@@ -66,10 +66,10 @@ struct WordServer final : StateMachine {
     std::optional<Words> words_at_sync;
 };
 
-/// Servers 1 to n, and the facts that tests look at. It checks the facts as they are emitted.
+/// Servers 1 to n, and the events that tests look at. It checks the events as they are emitted.
 class Ensemble final : sim::TraceSubscriber {
 public:
-    explicit Ensemble(int size, Options options = {}, std::uint64_t seed = 1)
+    explicit Ensemble(int size, PeerOptions options = {}, std::uint64_t seed = 1)
         : simulation({.seed = seed}) {
         simulation.trace().subscribe(*this);
         for (int id = 1; id <= size; ++id) {
@@ -91,7 +91,9 @@ public:
     sim::Process& process(int id) { return *host(id).processes().front(); }
     /// Returns null if the server is not running.
     WordServer* server(int id) { return process(id).alive() ? servers_[id].lock().get() : nullptr; }
-    std::optional<Role> role(int id) { return server(id) ? server(id)->peer.role() : std::nullopt; }
+    std::optional<PeerRole> role(int id) {
+        return server(id) ? server(id)->peer.role() : std::nullopt;
+    }
 
     void run_for(sim::Duration duration) { simulation.run_for(duration); }
     /// Submits a word at a server, if that runs.

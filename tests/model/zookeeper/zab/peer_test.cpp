@@ -27,7 +27,9 @@ Words numbered(int count) {
 /// Three servers after their first election, which server 3 wins.
 class Zab : public testing::Test {
 protected:
-    explicit Zab(Options options = {}) : ensemble(3, std::move(options)) { ensemble.run_for(1_s); }
+    explicit Zab(PeerOptions options = {}) : ensemble(3, std::move(options)) {
+        ensemble.run_for(1_s);
+    }
     ~Zab() override { EXPECT_EQ(ensemble.violations, Words{}); }
 
     void restart(int id) {
@@ -53,7 +55,7 @@ TEST(ZabElection, the_greatest_id_leads_among_equal_histories) {
         Ensemble ensemble(size);
         ensemble.run_for(1_s);
         for (int id = 1; id <= size; ++id) {
-            EXPECT_EQ(ensemble.role(id), id == size ? Role::kLeader : Role::kFollower);
+            EXPECT_EQ(ensemble.role(id), id == size ? PeerRole::kLeader : PeerRole::kFollower);
         }
         ensemble.write(1, {"a"});
         EXPECT_EQ(ensemble.server(size)->peer.last_applied(), Zxid(0x100000001));
@@ -65,7 +67,7 @@ TEST_F(Zab, the_most_recent_history_wins_against_a_greater_id) {
     ensemble.write(1, {"a"});
     ensemble.process(3).crash();
     restart(2);
-    EXPECT_EQ(ensemble.role(1), Role::kLeader);
+    EXPECT_EQ(ensemble.role(1), PeerRole::kLeader);
     EXPECT_EQ(words(2), Words{"a"});
 }
 
@@ -73,17 +75,17 @@ TEST_F(Zab, a_former_leader_joins_its_successor) {
     ensemble.process(3).crash();
     ensemble.run_for(1_s);
     restart(3);
-    EXPECT_EQ(ensemble.role(2), Role::kLeader);
-    EXPECT_EQ(ensemble.role(3), Role::kFollower);
+    EXPECT_EQ(ensemble.role(2), PeerRole::kLeader);
+    EXPECT_EQ(ensemble.role(3), PeerRole::kFollower);
     EXPECT_EQ(ensemble.server(2)->peer.next_zxid(), Zxid(0x200000001));
 }
 
 TEST_F(Zab, followers_of_a_paused_leader_serve_until_sync_limit) {
     ensemble.process(3).pause();
     ensemble.run_for(8_s);
-    EXPECT_EQ(ensemble.role(2), Role::kFollower);
+    EXPECT_EQ(ensemble.role(2), PeerRole::kFollower);
     ensemble.run_for(3_s);
-    EXPECT_EQ(ensemble.role(2), Role::kLeader);
+    EXPECT_EQ(ensemble.role(2), PeerRole::kLeader);
     EXPECT_EQ(ensemble.last_stop_reason.at(2), ZabReason::kSyncLimit);
 }
 
@@ -165,7 +167,7 @@ TEST_F(Zab, a_server_gives_up_committed_transactions_that_a_wiped_quorum_lacks) 
     ensemble.run_for(12_s);
     EXPECT_EQ(ensemble.last_sync_kind.at(1), ZabSyncKind::kSnap);
     restart(1);
-    EXPECT_EQ(ensemble.role(1), Role::kFollower);
+    EXPECT_EQ(ensemble.role(1), PeerRole::kFollower);
     EXPECT_EQ(words(1), Words{});
     ASSERT_FALSE(ensemble.violations.empty());
     ensemble.violations.clear();
@@ -187,7 +189,7 @@ TEST_F(Zab, a_server_exits_when_a_sync_fails) {
     ensemble.run_for(1_s);
     EXPECT_FALSE(ensemble.process(3).alive());
     EXPECT_EQ(ensemble.exits.size(), 1u);
-    EXPECT_EQ(ensemble.role(2), Role::kLeader);
+    EXPECT_EQ(ensemble.role(2), PeerRole::kLeader);
 }
 
 TEST_F(Zab, a_server_does_not_start_with_any_byte_of_its_log_corrupt) {

@@ -13,12 +13,12 @@ using model::config::Scope;
 
 /// Returns true if one of the first runs of a row has that harm.
 bool row_shows(const Deployment& deployment, std::string_view fault,
-               std::int64_t checkers::RunImpact::* harm, std::uint64_t runs = 20) {
+               std::int64_t checkers::RunImpact::* impact, std::uint64_t runs = 20) {
     const SmallCluster cluster = valid_cluster_of(deployment);
     for (std::uint64_t seed = 5; seed < 5 + runs; ++seed) {
         const RunResult result = run(plan_of(cluster, fault, seed));
         EXPECT_TRUE(result.errors.empty()) << fault << ": " << result.errors[0].what;
-        if (result.verdict.run_impact.*harm > 0) return true;
+        if (result.verdict.run_impact.*impact > 0) return true;
     }
     return false;
 }
@@ -58,11 +58,12 @@ TEST(FaultRows, a_seed_gives_the_same_fault_with_other_settings) {
 
 TEST(FaultRows, a_loss_with_all_replicas_is_a_risk_unless_all_settings_are_safe) {
     const auto concern = [](const Deployment& deployment, const char* fault = "power-loss-all",
-                            Harm harm = Harm::kLost) {
-        return concern_of(valid_cluster_of(deployment), fault, harm, Duplicates::kInLog);
+                            ImpactKind impact = ImpactKind::kLost) {
+        return concern_of(valid_cluster_of(deployment), fault, impact, Duplicates::kInLog);
     };
     EXPECT_EQ(concern(sound_brokers()), Concern::kBeyondReplication);
-    EXPECT_EQ(concern(sound_brokers(), "power-loss-all", Harm::kNotRecovered), Concern::kRisk);
+    EXPECT_EQ(concern(sound_brokers(), "power-loss-all", ImpactKind::kNotRecovered),
+              Concern::kRisk);
     EXPECT_EQ(concern(sound_brokers(), "lagging-follower-then-disk-loss"), Concern::kRisk);
     std::vector<Deployment> weak(5, sound_brokers());
     weak[0].topics = {{"t", 1, 2}};
@@ -79,13 +80,15 @@ TEST(FaultRows, an_impact_that_depends_on_a_client_is_a_risk_only_if_the_client_
     const SmallCluster assumed = valid_cluster_of(deployment);
     deployment.clients = {{Scope::kProducer, 0}, {Scope::kConsumer, 0}};
     const SmallCluster given = valid_cluster_of(deployment);
-    for (const Harm harm : {Harm::kSkipped, Harm::kDuplicated, Harm::kFailedSends}) {
-        EXPECT_EQ(concern_of(assumed, "disk-loss", harm, kOnlyProcessed), Concern::kAssumedClient);
-        EXPECT_EQ(concern_of(given, "disk-loss", harm, kOnlyProcessed), Concern::kRisk);
+    for (const ImpactKind impact :
+         {ImpactKind::kSkipped, ImpactKind::kDuplicated, ImpactKind::kFailedSends}) {
+        EXPECT_EQ(concern_of(assumed, "disk-loss", impact, kOnlyProcessed),
+                  Concern::kAssumedClient);
+        EXPECT_EQ(concern_of(given, "disk-loss", impact, kOnlyProcessed), Concern::kRisk);
     }
-    EXPECT_EQ(concern_of(given, "consumer-crash", Harm::kDuplicated, kOnlyProcessed),
+    EXPECT_EQ(concern_of(given, "consumer-crash", ImpactKind::kDuplicated, kOnlyProcessed),
               Concern::kRedelivery);
-    EXPECT_EQ(concern_of(given, "consumer-crash", Harm::kDuplicated, kInLog), Concern::kRisk);
+    EXPECT_EQ(concern_of(given, "consumer-crash", ImpactKind::kDuplicated, kInLog), Concern::kRisk);
 }
 
 TEST(FaultRows, a_sound_cluster_loses_nothing_unless_all_brokers_lose_power) {

@@ -49,9 +49,9 @@ std::optional<Fix> fix_for(const Files& files, const std::string& fault) {
     const RowRuns::Stop never = [] { return false; };
     for (std::size_t run = 0; run < 3; ++run) runs.run({{RowRuns::kUnchanged, row, run}}, never);
     auto& cells = result.rows[row].cells;
-    for (const RunHarm* run : runs.unchanged(row)) {
+    for (const ImpactColumns* run : runs.unchanged(row)) {
         EXPECT_TRUE(run->has_verdict) << fault;
-        for (const Harm harm : kAllHarms) cells[harm].runs += run->has(harm);
+        for (const ImpactKind impact : kAllImpacts) cells[impact].runs += run->has(impact);
     }
     if (std::ranges::none_of(cells.values, &Cell::runs)) return std::nullopt;
     FixSearch(runs).search(result, never);

@@ -29,7 +29,7 @@ Deployment deployment_in_texts(std::vector<FileText> texts) {
     return *read;
 }
 
-std::string refusal_of_text(const std::string& path, const std::string& text) {
+std::string rejection_of_text(const std::string& path, const std::string& text) {
     const auto read = read_texts({{path, text}});
     return read ? "accepted" : to_string(read.error());
 }
@@ -89,9 +89,9 @@ TEST(ClientFiles, a_misspelt_key_without_a_dot_is_reported_but_not_printed) {
 }
 
 TEST(ClientFiles, a_comment_after_a_value_and_a_scenario_get_a_hint) {
-    EXPECT_THAT(refusal_of_text("producer.properties", "linger.ms=5 # short\n"),
+    EXPECT_THAT(rejection_of_text("producer.properties", "linger.ms=5 # short\n"),
                 HasSubstr("A comment needs its own line"));
-    EXPECT_THAT(refusal_of_text("my.toml", "[[topic]]\nname = \"t\"\n"), HasSubstr("assize run"));
+    EXPECT_THAT(rejection_of_text("my.toml", "[[topic]]\nname = \"t\"\n"), HasSubstr("assize run"));
 }
 
 TEST(JavaClientFile, has_a_producer_a_consumer_or_both) {
@@ -112,11 +112,11 @@ TEST(JavaClientFile, has_a_producer_a_consumer_or_both) {
 }
 
 TEST(JavaClientFile, is_refused_if_it_is_invalid_or_of_a_framework_with_other_defaults) {
-    EXPECT_THAT(refusal_of_text("p", "linger.ms=1\nacks=2\n"), HasSubstr("p:2:1: invalid value"));
-    EXPECT_THAT(refusal_of_text("p", "acks=${ACKS}\n"), HasSubstr("${ACKS}"));
+    EXPECT_THAT(rejection_of_text("p", "linger.ms=1\nacks=2\n"), HasSubstr("p:2:1: invalid value"));
+    EXPECT_THAT(rejection_of_text("p", "acks=${ACKS}\n"), HasSubstr("${ACKS}"));
     for (const char* text : {"bootstrap.servers=a:1\napplication.id=counts\n",
                              "bootstrap.servers=a:1\ngroup.id=connect\nkey.converter=Json\n"}) {
-        EXPECT_THAT(refusal_of_text("p", text), HasSubstr("not recognised"));
+        EXPECT_THAT(rejection_of_text("p", text), HasSubstr("not recognised"));
     }
 }
 
@@ -128,7 +128,7 @@ TEST(ClientFiles, are_rejected_if_only_a_part_of_them_is_understood) {
         {"# Usage\n\nWrite this:\nspring.kafka.producer.acks=1\n", "p:3:1: this line is not"},
         {"bootstrap.servers=a:1\nlog.dirs=/a\nbroker.id=1\n", "not recognised"}};
     for (const auto& [text, error] : cases)
-        EXPECT_THAT(refusal_of_text("p", text), HasSubstr(error));
+        EXPECT_THAT(rejection_of_text("p", text), HasSubstr(error));
 }
 
 TEST(ClientFiles, list_each_setting_that_is_ignored) {
@@ -267,7 +267,7 @@ spring:
     EXPECT_THAT(text_of_all_notes(read),
                 HasSubstr("11: spring.kafka.producer.enable-idempotence has no effect"));
     EXPECT_THAT(text_of_all_notes(read), HasSubstr("have their defaults: ACKS."));
-    EXPECT_THAT(refusal_of_text("a.properties", "a=${a}\nspring.kafka.producer.acks=${a}\n"),
+    EXPECT_THAT(rejection_of_text("a.properties", "a=${a}\nspring.kafka.producer.acks=${a}\n"),
                 HasSubstr("a.properties:2:1: acks depends on ${a}"));
 }
 
@@ -292,7 +292,7 @@ TEST(SpringBootFile, has_the_settings_of_its_active_profiles) {
     const FileText base{"application.yml", "spring.profiles.active: dev\n"};
     EXPECT_EQ(acks({dev, prod, base}), "0");
     EXPECT_EQ(acks({prod, base}), "1");
-    EXPECT_THAT(refusal_of_text(base.path, base.text), HasSubstr("below spring.kafka"));
+    EXPECT_THAT(rejection_of_text(base.path, base.text), HasSubstr("below spring.kafka"));
 }
 
 TEST(SpringBootFile, is_edited_in_its_own_shape) {
@@ -354,13 +354,14 @@ Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 
 TEST(TopicDescriptionsFile, is_refused_if_it_is_incomplete) {
     const std::string topic = "Topic: t PartitionCount: 2 ReplicationFactor: 1 Configs:\n";
     const std::string partition = " Topic: t Partition: 0 Leader: 1 Replicas: ";
-    EXPECT_THAT(refusal_of_text("f", topic + partition + "1 Isr: 1\n"),
+    EXPECT_THAT(rejection_of_text("f", topic + partition + "1 Isr: 1\n"),
                 HasSubstr("f:1:1: expected 2 partitions of t, but 1 follow"));
-    EXPECT_THAT(refusal_of_text("f", topic + partition + "1,x\n"), HasSubstr("f:2:1: expected"));
+    EXPECT_THAT(rejection_of_text("f", topic + partition + "1,x\n"), HasSubstr("f:2:1: expected"));
     for (const char* line : {"min.insync.replicas=1\n", "Error while executing topic command\n"}) {
-        EXPECT_THAT(refusal_of_text("f", topic + line), HasSubstr("f:2:1: expected a whole line"));
+        EXPECT_THAT(rejection_of_text("f", topic + line),
+                    HasSubstr("f:2:1: expected a whole line"));
     }
-    EXPECT_THAT(refusal_of_text("f", partition + "1\n"), HasSubstr("f:1:1: expected a line"));
+    EXPECT_THAT(rejection_of_text("f", partition + "1\n"), HasSubstr("f:1:1: expected a line"));
 }
 
 }  // namespace

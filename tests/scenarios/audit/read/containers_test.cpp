@@ -146,7 +146,7 @@ TEST(ReadContainers, a_volume_above_the_folders_of_cp_zookeeper_does_not_keep_th
 TEST(ReadContainers, an_unknown_image_is_a_broker_if_it_mounts_the_file_of_a_broker) {
     const FileText own = stored("findings/own_image.yml");
     EXPECT_THAT(
-        refusal({own}),
+        rejection({own}),
         testing::ContainsRegex(
             "k has listeners.* neither KAFKA_PROCESS_ROLES.* pass the broker's server.properties"));
     const auto mounting = [&](const std::string& name) {
@@ -155,7 +155,8 @@ TEST(ReadContainers, an_unknown_image_is_a_broker_if_it_mounts_the_file_of_a_bro
     };
     EXPECT_THAT(settings_in(understood({mounting("sound.properties")})),
                 HasSubstr("min.insync.replicas=2"));
-    EXPECT_THAT(refusal({mounting("no_retries.properties")}), HasSubstr("no service is a broker"));
+    EXPECT_THAT(rejection({mounting("no_retries.properties")}),
+                HasSubstr("no service is a broker"));
 }
 
 TEST(ReadContainers, the_parts_that_have_no_effect_are_named) {
@@ -181,7 +182,7 @@ TEST(ReadContainers, the_parts_that_have_no_effect_are_named) {
 TEST(ReadContainers, a_config_map_can_be_in_another_file) {
     const std::string text = sets().text;
     const FileText pods{"pods", text.substr(text.find("---"))};
-    EXPECT_THAT(refusal({pods}), HasSubstr("the ConfigMap shared may contain settings"));
+    EXPECT_THAT(rejection({pods}), HasSubstr("the ConfigMap shared may contain settings"));
     EXPECT_EQ(settings_in(understood({pods, {"maps", text.substr(0, text.find("---"))}})),
               settings_in(understood({sets()})));
 }
@@ -219,7 +220,7 @@ TEST(ReadContainers, manifests_that_are_understood_only_in_part_are_rejected) {
         {chart("configMap: {name: broker}", "secret: {secretName: a}"), "may be in a Secret"},
         {chart("replicas: 3", "replicas: 4"), "fewer nodes than there are controller pods"},
     };
-    for (const auto& [file, error] : cases) EXPECT_THAT(refusal({file}), HasSubstr(error));
+    for (const auto& [file, error] : cases) EXPECT_THAT(rejection({file}), HasSubstr(error));
 }
 
 }  // namespace

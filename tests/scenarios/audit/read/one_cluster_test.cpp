@@ -26,8 +26,8 @@ bool doubts_cluster_of(std::vector<FileText> files) {
 
 TEST(OneCluster, nodes_must_name_the_same_quorum) {
     const auto read = [](const std::string& key, const char* first, const char* second) {
-        return refusal({{"a", "broker.id=7\n" + key + "=" + first},
-                        {"b", "broker.id=8\n" + key + "=" + second}});
+        return rejection({{"a", "broker.id=7\n" + key + "=" + first},
+                          {"b", "broker.id=8\n" + key + "=" + second}});
     };
     const auto is_rejected = HasSubstr("expected one cluster");
     EXPECT_THAT(read("controller.quorum.voters", "1@a:1", "2@a:1"), is_rejected);
@@ -48,7 +48,7 @@ TEST(OneCluster, brokers_can_use_different_servers_of_one_ensemble) {
         "  y: &y {image: zookeeper, environment: {ZOO_SERVERS: 'server.1=y:1:2 server.2=z:1:2'}}\n "
         " z: *y\n";
     EXPECT_FALSE(doubts_cluster_of({two_services(key + "y", key + "z", joined)}));
-    EXPECT_THAT(refusal({two_services(key + "y", key + "z", alone)}), HasSubstr("contradicts"));
+    EXPECT_THAT(rejection({two_services(key + "y", key + "z", alone)}), HasSubstr("contradicts"));
     EXPECT_TRUE(doubts_cluster_of({two_services(key + "y", key + "y", alone)}));
     EXPECT_TRUE(doubts_cluster_of({two_services(key + "localhost", key + "localhost")}));
     const std::string partial = "CLUSTER_ID=x', 'KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=";
@@ -66,7 +66,7 @@ TEST(OneCluster, controllers_that_name_no_quorum_may_be_separate_clusters) {
 }
 
 TEST(OneCluster, different_ids_namespaces_and_labels_and_repeated_pools_are_rejected) {
-    EXPECT_THAT(refusal({two_services("CLUSTER_ID=x", "CLUSTER_ID=y")}),
+    EXPECT_THAT(rejection({two_services("CLUSTER_ID=x", "CLUSTER_ID=y")}),
                 HasSubstr("f:3:1: the cluster id contradicts"));
     const auto pods = [](const char* space) {
         return FileText{space, fmt::format("apiVersion: apps/v1\nkind: StatefulSet\nmetadata: "
@@ -74,13 +74,13 @@ TEST(OneCluster, different_ids_namespaces_and_labels_and_repeated_pools_are_reje
                                            "spec:\n      containers: [{{image: apache/kafka}}]\n",
                                            space)};
     };
-    EXPECT_THAT(refusal({pods("east"), pods("west")}), HasSubstr("west:3:1: the namespace"));
+    EXPECT_THAT(rejection({pods("east"), pods("west")}), HasSubstr("west:3:1: the namespace"));
     EXPECT_THAT(
-        refusal({declared_topic("a", "name: a, labels: {strimzi.io/cluster: x}", "replicas: 1"),
-                 declared_topic("b", "name: b, labels: {strimzi.io/cluster: y}", "replicas: 1")}),
+        rejection({declared_topic("a", "name: a, labels: {strimzi.io/cluster: x}", "replicas: 1"),
+                   declared_topic("b", "name: b, labels: {strimzi.io/cluster: y}", "replicas: 1")}),
         HasSubstr("b:3:1: strimzi.io/cluster contradicts"));
     const FileText strimzi = stored("mistakes/old-metadata-version.yaml");
-    EXPECT_THAT(refusal({strimzi, {"b", strimzi.text.substr(strimzi.text.find("---"))}}),
+    EXPECT_THAT(rejection({strimzi, {"b", strimzi.text.substr(strimzi.text.find("---"))}}),
                 HasSubstr("a second KafkaNodePool has the name p"));
 }
 
@@ -88,12 +88,12 @@ TEST(OneCluster, a_topic_has_one_definition_and_its_description_overrides_its_de
     const FileText first = declared_topic("a", "name: t", "replicas: 3");
     EXPECT_EQ(understood({first, {"b", first.text}}).topics.size(), 1U);
     for (const char* spec : {"replicas: 1", "replicas: 3, config: {min.insync.replicas: 2}"})
-        EXPECT_THAT(refusal({first, declared_topic("b", "name: t", spec)}),
+        EXPECT_THAT(rejection({first, declared_topic("b", "name: t", spec)}),
                     HasSubstr("b:4:1: the topic t has other replicas or settings in line 4 of a"));
     const FileText described{"d", "Topic: t PartitionCount: 1 ReplicationFactor: 1 Configs:\n"};
     EXPECT_EQ(understood({described, first}).topics.at(0).replication_factor, 1);
     EXPECT_THAT(notes_in(understood({described, first})), HasSubstr("loss: The topic t differs"));
-    EXPECT_THAT(refusal({described, replaced({"e", described.text}, "r: 1", "r: 2")}),
+    EXPECT_THAT(rejection({described, replaced({"e", described.text}, "r: 1", "r: 2")}),
                 HasSubstr("expected one definition"));
     EXPECT_EQ(
         read_texts({first}, {.topics = {{"t", 1, 2}}}).value().topics.at(0).replication_factor, 2);

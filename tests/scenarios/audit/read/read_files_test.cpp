@@ -148,13 +148,13 @@ TEST(ReadFiles, the_printed_edits_of_several_fixes_can_be_applied_together) {
                               [](const Edit& it) { return std::pair(it.line, it.kind); });
             const FileText changed = with_edits(file, printed);
             const Deployment after = with_changes(understood({changed}), {});
-            const Deployment promised = with_changes(before, all);
+            const Deployment guaranteed = with_changes(before, all);
             // A topic without a number of replicas takes the new default when it is read.
-            ASSERT_EQ(settings_in({.nodes = after.nodes}), settings_in({.nodes = promised.nodes}))
+            ASSERT_EQ(settings_in({.nodes = after.nodes}), settings_in({.nodes = guaranteed.nodes}))
                 << changed.text;
             // The number of brokers of a single file is inferred from its replication factors.
             if (after.nodes.size() == before.nodes.size()) {
-                ASSERT_EQ(nodes_in(after), nodes_in(promised)) << changed.text;
+                ASSERT_EQ(nodes_in(after), nodes_in(guaranteed)) << changed.text;
             }
             ASSERT_THAT(notes_in(after), Not(HasSubstr("the same key"))) << changed.text;
         }
@@ -191,7 +191,7 @@ TEST(ReadFiles, a_file_that_is_understood_only_in_part_is_rejected) {
         {in_strimzi("config:", "configs:"), "f:4:1: spec.kafka.configs seems to configure"},
         {in_strimzi("min.insync.replicas: 2", "min: {insync: 2}"), "f:4:1: config has a list or"},
     };
-    for (const auto& [text, error] : cases) EXPECT_THAT(refusal({{"f", text}}), HasSubstr(error));
+    for (const auto& [text, error] : cases) EXPECT_THAT(rejection({{"f", text}}), HasSubstr(error));
 }
 
 TEST(ReadFiles, each_setting_that_is_ignored_is_listed) {
@@ -237,7 +237,7 @@ TEST(ReadFiles, a_misspelt_key_of_strimzi_or_spring_gets_a_hint) {
     };
     for (const auto& [text, meant] : cases)
         EXPECT_THAT(notes_in(understood({{"f", text}})), HasSubstr("did you mean " + meant + "?"));
-    EXPECT_THAT(refusal({replaced(strimzi, "config", "conifg")}),
+    EXPECT_THAT(rejection({replaced(strimzi, "config", "conifg")}),
                 HasSubstr("did you mean config?"));
     for (const Shape& shape : kShapes)
         EXPECT_THAT(notes_in(understood({stored(shape.file)})),
@@ -316,7 +316,7 @@ TEST(ReadFiles, a_file_of_no_format_is_refused_with_its_line_and_the_formats) {
         {"kind: Kafka\nspec:\n  a: 1\n{{- if .Values.b }}\n  b: 2\n", "f:4:1: the template {{if}}"},
     };
     for (const auto& [text, error] : cases) {
-        const std::string message = refusal({{"f", text}});
+        const std::string message = rejection({{"f", text}});
         EXPECT_THAT(message, HasSubstr(error));
         EXPECT_THAT(message, testing::ContainsRegex("Docker Compose; .*server.properties"));
         EXPECT_THAT(message, Not(HasSubstr("hunter2")));
@@ -326,7 +326,7 @@ TEST(ReadFiles, a_file_of_no_format_is_refused_with_its_line_and_the_formats) {
 TEST(ReadFiles, aliases_and_devices_cannot_exhaust_the_memory) {
     std::string bomb = "a0: &a0 " + std::string(10'000, 'x') + "\n";
     for (int i = 1; i < 30; ++i) bomb += fmt::format("a{0}: &a{0} [*a{1}, *a{1}]\n", i, i - 1);
-    EXPECT_THAT(refusal({{"f", bomb}}), HasSubstr("too large with its aliases"));
+    EXPECT_THAT(rejection({{"f", bomb}}), HasSubstr("too large with its aliases"));
     const std::vector<std::string> endless = {"/dev/zero"};
     EXPECT_THAT(to_string(read_files(endless).error()), HasSubstr("more than 64 MiB"));
 }
@@ -352,19 +352,19 @@ TEST(ReadFiles, a_value_that_matters_must_be_known_and_valid) {
          "f:2:1: the settings are in a ConfigMap"},
         {"process.roles=controller\nnode.id=1\n", "no node is a broker"},
     };
-    for (const auto& [text, error] : cases) EXPECT_THAT(refusal({{"f", text}}), HasSubstr(error));
+    for (const auto& [text, error] : cases) EXPECT_THAT(rejection({{"f", text}}), HasSubstr(error));
     EXPECT_THAT(notes_in(understood({stored("shapes/template.properties")})),
                 HasSubstr("log.retention.hours has its default, since ${HOURS} is not resolved"));
 }
 
 TEST(ReadFiles, files_of_different_clusters_are_refused) {
     const FileText first{"a", "broker.id=1\nzookeeper.connect=z:2181\n"};
-    EXPECT_THAT(refusal({first, {"b", first.text}}),
+    EXPECT_THAT(rejection({first, {"b", first.text}}),
                 HasSubstr("b:1:1: a second node has the id 1"));
     EXPECT_THAT(
-        refusal({first, {"b", "node.id=2\ncontroller.quorum.voters=1@a:1\n"}}),
+        rejection({first, {"b", "node.id=2\ncontroller.quorum.voters=1@a:1\n"}}),
         HasSubstr("b:2:1: controller.quorum.voters contradicts zookeeper.connect in line 2"));
-    EXPECT_THAT(refusal({first, stored("findings/strimzi.yaml")}),
+    EXPECT_THAT(rejection({first, stored("findings/strimzi.yaml")}),
                 HasSubstr("expected one cluster"));
 }
 
@@ -445,7 +445,7 @@ TEST(ReadFiles, described_replicas_name_the_brokers) {
         if (node.roles == ProcessRoles::kBroker) brokers.push_back(node.id);
     }
     EXPECT_THAT(brokers, testing::UnorderedElementsAre(1, 2, 3, 9));
-    EXPECT_THAT(refusal({topics, stored("findings/docker-compose.yml")}),
+    EXPECT_THAT(rejection({topics, stored("findings/docker-compose.yml")}),
                 HasSubstr("the replicas are on 4 brokers, but the cluster has fewer"));
 }
 

@@ -25,7 +25,7 @@ inline Deployment understood(std::vector<FileText> files) {
     return deployment.value_or(Deployment());
 }
 
-inline std::string refusal(std::vector<FileText> files) {
+inline std::string rejection(std::vector<FileText> files) {
     const auto deployment = read_texts(std::move(files));
     return deployment ? "understood" : to_string(deployment.error());
 }

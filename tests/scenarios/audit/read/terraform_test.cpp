@@ -57,7 +57,7 @@ TEST(ReadTerraform, a_cluster_whose_settings_are_unknown_is_rejected) {
         {{"main.tf", "locals {\n}\n"}, "`terraform show -json`"},
         {{"f", "Resources:\n  Log:\n    Type: AWS::MSK::Cluster\n"}, "f:3:1: CloudFormation"},
     };
-    for (const auto& [file, error] : cases) EXPECT_THAT(refusal({file}), HasSubstr(error));
+    for (const auto& [file, error] : cases) EXPECT_THAT(rejection({file}), HasSubstr(error));
 }
 
 }  // namespace

@@ -45,10 +45,10 @@ TEST_F(LogTailTest, a_line_is_read_when_it_is_complete) {
 
 TEST_F(LogTailTest, a_repeated_error_is_limited_and_hides_no_other) {
     for (int i = 0; i < 5; ++i) {
-        EXPECT_EQ(log("ERROR Uncaught exception (a)").empty(), i >= LogTail::kErrorsOfOneKindMost);
+        EXPECT_EQ(log("ERROR Uncaught exception (a)").empty(), i >= LogTail::kMaxErrorsOfOneKind);
     }
     EXPECT_EQ(log("ERROR Encountered fatal fault: " + std::string(999, 'x')).at(0).message.size(),
-              LogTail::kLengthMost);
+              LogTail::kMaxLength);
 }
 
 TEST_F(LogTailTest, a_directory_is_offline_until_the_next_start) {

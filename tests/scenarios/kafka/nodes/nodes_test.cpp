@@ -262,10 +262,10 @@ TEST(RealSettings, a_plan_cannot_aim_a_node_at_another_cluster_folder_or_class) 
             EXPECT_FALSE(mentions(properties_text(file), "foreign"));
             EXPECT_TRUE(mentions(file.at("listeners"), "://127.2.0."));
         }
-        EXPECT_TRUE(refused_settings(cluster).empty());
+        EXPECT_TRUE(rejected_settings(cluster).empty());
         cluster.nodes[0].settings = {{"advertised.listeners", "PLAINTEXT://foreign:9092"}};
         EXPECT_TRUE(
-            mentions(refused_settings(cluster).at(0), "`advertised.listeners` of broker-1"));
+            mentions(rejected_settings(cluster).at(0), "`advertised.listeners` of broker-1"));
     }
 }
 

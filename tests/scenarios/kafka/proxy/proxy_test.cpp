@@ -61,10 +61,10 @@ protected:
 
     void on_event(const sim::Event& event) override {
         if (const auto* sent = event.as<model::MessageSent>()) {
-            facts_.push_back(fmt::format("sent {} {} {}", sent->api, to_string(sent->side),
-                                         sent->error.value_or("-")));
+            events_.push_back(fmt::format("sent {} {} {}", sent->api, to_string(sent->side),
+                                          sent->error.value_or("-")));
         } else if (const auto* got = event.as<model::MessageReceived>()) {
-            facts_.push_back(fmt::format("received {} {}", got->api, to_string(got->side)));
+            events_.push_back(fmt::format("received {} {}", got->api, to_string(got->side)));
         }
     }
 
@@ -123,7 +123,7 @@ protected:
     std::unique_ptr<Proxy> proxy_ = Proxy::open(loop_, addresses_).value();
     std::map<std::string, sim::Process*> nodes_;
     std::optional<os::ListeningPort> port_;
-    std::vector<std::string> facts_;
+    std::vector<std::string> events_;
 };
 
 TEST_F(ProxyTest, a_port_refuses_while_that_of_the_node_is_closed) {
@@ -189,7 +189,7 @@ TEST_F(ProxyTest, a_bad_size_is_left_to_the_receiver) {
         EXPECT_TRUE(node->send(fiber, bad));
         EXPECT_EQ(next_frame(fiber, client), bad);
     });
-    EXPECT_TRUE(facts_.empty());
+    EXPECT_TRUE(events_.empty());
 }
 
 TEST_F(ProxyTest, the_end_of_a_stream_follows_its_last_bytes_in_both_directions) {
@@ -291,7 +291,7 @@ TEST_F(ProxyTest, both_nodes_of_a_call_emit_its_facts_with_the_error) {
     const std::vector<std::string> expected{
         "sent Heartbeat request -", "received Heartbeat request",
         "sent Heartbeat response NOT_COORDINATOR", "received Heartbeat response"};
-    EXPECT_EQ(facts_, expected);
+    EXPECT_EQ(events_, expected);
 }
 
 TEST_F(ProxyTest, the_session_of_a_broker_is_known_from_the_first_frame_of_zookeeper) {

@@ -64,7 +64,7 @@ sim::LinkProfile link() {
             .bytes_per_second = number(1, 1'000'000'000'000),
             .buffer_bytes = number(1024, 1 << 30),
             .retransmit_first = first,
-            .retransmit_most = first + duration(Duration::seconds(60)),
+            .max_retransmit = first + duration(Duration::seconds(60)),
             .give_up_after = duration(Duration::seconds(3600))};
 }
 

@@ -30,7 +30,7 @@ std::string with_fault(const std::string& action) {
     return text.replace(text.find(crash), crash.size(), action);
 }
 
-std::string refusal_of(const std::string& text) {
+std::string rejection_of(const std::string& text) {
     const auto scenario = read_scenario(text, "s.toml");
     return scenario ? "" : to_string(scenario.error());
 }
@@ -90,39 +90,39 @@ TEST(Groups, have_members_that_a_random_target_can_mean) {
 }
 
 TEST(Groups, are_refused_without_topics_or_with_two_ways_to_name_them) {
-    EXPECT_EQ(refusal_of(with_consumer("group = \"billing\"")),
+    EXPECT_EQ(rejection_of(with_consumer("group = \"billing\"")),
               "s.toml:11:1: a member of a group needs 'topics' (an array of names) or 'pattern' (a "
               "regular expression)\n");
     EXPECT_EQ(
-        refusal_of(with_consumer("group = \"billing\"\ntopics = [\"orders\"]\npattern = \".*\"")),
+        rejection_of(with_consumer("group = \"billing\"\ntopics = [\"orders\"]\npattern = \".*\"")),
         "s.toml:14:11: 'topics' and 'pattern' contradict each other: a member subscribes to "
         "names, or to all topics that match\n");
-    EXPECT_EQ(refusal_of(with_consumer("group = \"billing\"\npattern = \"(\"")),
+    EXPECT_EQ(rejection_of(with_consumer("group = \"billing\"\npattern = \"(\"")),
               "s.toml:13:11: expected a regular expression, such as \"orders.*\", found '('\n");
-    EXPECT_EQ(refusal_of(with_consumer("group = \"\"\ntopics = [\"orders\"]")),
+    EXPECT_EQ(rejection_of(with_consumer("group = \"\"\ntopics = [\"orders\"]")),
               "s.toml:12:9: expected the name of a group in quotes, found ''\n");
 }
 
 TEST(Groups, are_refused_with_a_commit_that_there_is_not) {
     EXPECT_EQ(
-        refusal_of(
+        rejection_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncommit = \"afterwards\"")),
         "s.toml:14:10: expected one of before, after, async, auto, none, found 'afterwards'\n");
-    EXPECT_EQ(refusal_of(with_consumer("group = \"billing\"\ntopics = [\"orders\"]\n"
-                                       "config = { \"enable.auto.commit\" = false }")),
+    EXPECT_EQ(rejection_of(with_consumer("group = \"billing\"\ntopics = [\"orders\"]\n"
+                                         "config = { \"enable.auto.commit\" = false }")),
               "s.toml:14:12: 'enable.auto.commit' cannot be set: `commit` in [[consumer]], or "
               "`offsets` in [[pipeline]], determines when offsets are committed\n");
 }
 
 TEST(Groups, are_missing_where_keys_of_members_are) {
-    EXPECT_EQ(refusal_of(with_consumer("topics = [\"orders\"]\ncommit = \"after\"")),
+    EXPECT_EQ(rejection_of(with_consumer("topics = [\"orders\"]\ncommit = \"after\"")),
               "s.toml:13:10: 'commit' is only allowed for members of a group: the key 'group' is "
               "missing\n");
 }
 
 TEST(Groups, are_refused_with_times_that_do_not_fit) {
     const auto member = [](const std::string& times) {
-        return refusal_of(
+        return rejection_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncount = 3\n" + times));
     };
     EXPECT_EQ(member("joins = [\"1s\", \"2s\"]"),
@@ -135,30 +135,30 @@ TEST(Groups, are_refused_with_times_that_do_not_fit) {
 }
 
 TEST(Groups, are_targets_only_if_there_are_such) {
-    EXPECT_EQ(refusal_of(with_fault("crash = \"coordinator(billing)\"")), "");
-    EXPECT_EQ(refusal_of(with_fault("crash = \"member(billing, 1)\"")), "");
-    EXPECT_EQ(refusal_of(with_fault("crash = \"leader(__consumer_offsets-49)\"")), "");
-    EXPECT_EQ(refusal_of(with_fault("crash = \"member(billing, 2)\"")),
+    EXPECT_EQ(rejection_of(with_fault("crash = \"coordinator(billing)\"")), "");
+    EXPECT_EQ(rejection_of(with_fault("crash = \"member(billing, 1)\"")), "");
+    EXPECT_EQ(rejection_of(with_fault("crash = \"leader(__consumer_offsets-49)\"")), "");
+    EXPECT_EQ(rejection_of(with_fault("crash = \"member(billing, 2)\"")),
               "s.toml:22:9: there is no member 2 of billing: it has 2, counted from 0\n");
-    EXPECT_EQ(refusal_of(with_fault("crash = \"coordinator(biling)\"")),
+    EXPECT_EQ(rejection_of(with_fault("crash = \"coordinator(biling)\"")),
               "s.toml:22:9: there is no group 'biling' (did you mean billing?)\n");
     EXPECT_EQ(
-        refusal_of(with_fault("crash = \"broker-1\"") +
-                   "[[fault]]\nat = \"1s\"\nelect_leader = \"__consumer_offsets-50\"\n"),
+        rejection_of(with_fault("crash = \"broker-1\"") +
+                     "[[fault]]\nat = \"1s\"\nelect_leader = \"__consumer_offsets-50\"\n"),
         "s.toml:26:16: there is no partition __consumer_offsets-50: __consumer_offsets has 50, "
         "counted from 0\n");
     EXPECT_EQ(
-        refusal_of(small_scenario() + "[[fault]]\nat = \"1s\"\npause = \"member(billing, 0)\"\n"),
+        rejection_of(small_scenario() + "[[fault]]\nat = \"1s\"\npause = \"member(billing, 0)\"\n"),
         "s.toml:24:9: there is no group 'billing'; no [[consumer]] has the key 'group'\n");
 }
 
 TEST(Groups, can_be_read_and_their_members_slowed) {
-    EXPECT_EQ(refusal_of(with_fault("read_offsets = { group = \"billing\", every = \"20ms\" }")),
+    EXPECT_EQ(rejection_of(with_fault("read_offsets = { group = \"billing\", every = \"20ms\" }")),
               "");
-    EXPECT_EQ(refusal_of(with_fault("read_offsets = \"billing\"")), "");
-    EXPECT_EQ(refusal_of(with_fault("read_offsets = \"shipping\"")),
+    EXPECT_EQ(rejection_of(with_fault("read_offsets = \"billing\"")), "");
+    EXPECT_EQ(rejection_of(with_fault("read_offsets = \"shipping\"")),
               "s.toml:22:16: there is no group 'shipping'; there are billing\n");
-    EXPECT_EQ(refusal_of(with_fault("slow_processing = { target = \"member(billing, 0)\" }")),
+    EXPECT_EQ(rejection_of(with_fault("slow_processing = { target = \"member(billing, 0)\" }")),
               "s.toml:22:19: the key 'by' is missing: the additional time for each record\n");
 }
 

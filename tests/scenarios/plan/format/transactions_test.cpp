@@ -31,7 +31,7 @@ std::string with_pipeline(const std::string& lines = "") {
            lines + "\n";
 }
 
-std::string refusal_in(const std::string& text) {
+std::string rejection_in(const std::string& text) {
     const auto scenario = read_scenario(text, "s.toml");
     return scenario ? "" : to_string(scenario.error());
 }
@@ -58,34 +58,35 @@ TEST(Transactions, are_of_producers_with_a_transactional_id) {
 
 TEST(Transactions, are_refused_without_idempotence) {
     const auto producer = [](const std::string& config) {
-        return refusal_in(with_producer("transactional_id = \"t\"\nconfig = { " + config + " }"));
+        return rejection_in(with_producer("transactional_id = \"t\"\nconfig = { " + config + " }"));
     };
     const std::string why = "Cannot set a transactional.id without also enabling idempotence.\n";
     EXPECT_EQ(producer("\"linger.ms\" = 0, \"enable.idempotence\" = false"),
               "s.toml:10:29: " + why);
     EXPECT_EQ(producer("acks = 1"), "s.toml:10:12: " + why);
     EXPECT_EQ(producer("retries = 0"), "s.toml:10:12: " + why);
-    EXPECT_EQ(refusal_in(with_pipeline("producer_config = { acks = 0 }")), "s.toml:29:21: " + why);
+    EXPECT_EQ(rejection_in(with_pipeline("producer_config = { acks = 0 }")),
+              "s.toml:29:21: " + why);
 }
 
 TEST(Pipelines, form_no_cycle_and_share_no_group_with_consumers) {
-    EXPECT_EQ(refusal_in(with_pipeline("[[pipeline]]\nname = \"back\"\nfrom = [\"totals\"]\n"
-                                       "to = \"orders\"")),
+    EXPECT_EQ(rejection_in(with_pipeline("[[pipeline]]\nname = \"back\"\nfrom = [\"totals\"]\n"
+                                         "to = \"orders\"")),
               "s.toml:28:6: the pipelines form a cycle: the records of totals return to orders\n"
               "s.toml:32:6: the pipelines form a cycle: the records of orders return to totals\n");
     EXPECT_EQ(
-        refusal_in(with_pipeline("[[consumer]]\ngroup = \"accounting\"\ntopics = [\"orders\"]")),
+        rejection_in(with_pipeline("[[consumer]]\ngroup = \"accounting\"\ntopics = [\"orders\"]")),
         "s.toml:25:1: a [[consumer]] is in the group 'accounting' of this pipeline; it needs its "
         "own\n");
 }
 
 TEST(Transactions, are_missing_where_their_keys_are) {
-    EXPECT_EQ(refusal_in(with_producer("abort_ratio = 10")),
+    EXPECT_EQ(rejection_in(with_producer("abort_ratio = 10")),
               "s.toml:9:15: 'abort_ratio' is for transactions: the key 'transactional_id' is "
               "missing\n");
-    EXPECT_EQ(refusal_in(with_producer("transactional_id = \"\"")),
+    EXPECT_EQ(rejection_in(with_producer("transactional_id = \"\"")),
               "s.toml:9:20: expected a transactional id in quotes, found ''\n");
-    EXPECT_EQ(refusal_in(with_producer("transactional_id = \"t\"\nresend = {}")),
+    EXPECT_EQ(rejection_in(with_producer("transactional_id = \"t\"\nresend = {}")),
               "s.toml:10:10: 'resend' is for producers without transactions: one that fails is "
               "aborted as a whole\n");
 }
@@ -96,7 +97,7 @@ TEST(Transactions, begin_later_with_a_producer_that_starts_later) {
         ASSERT_FALSE(each.sends.empty());
         EXPECT_GE(each.sends.front().at, Duration::seconds(3)) << "after a warm-up of 1 s";
     }
-    EXPECT_EQ(refusal_in(with_producer("starts = \"9s\"")),
+    EXPECT_EQ(rejection_in(with_producer("starts = \"9s\"")),
               "s.toml:9:10: the faults phase lasts 5s: 9s is after its end\n");
 }
 
@@ -123,50 +124,51 @@ TEST(Pipelines, have_workers_in_a_group_each_with_a_transactional_id) {
 }
 
 TEST(Pipelines, are_refused_if_they_cannot_work) {
-    EXPECT_EQ(refusal_in(with_pipeline()), "");
-    EXPECT_EQ(refusal_in(with_pipeline("abort_ratio = 100")),
+    EXPECT_EQ(rejection_in(with_pipeline()), "");
+    EXPECT_EQ(rejection_in(with_pipeline("abort_ratio = 100")),
               "s.toml:29:15: a pipeline that aborts all transactions makes no progress\n");
-    EXPECT_EQ(refusal_in(with_pipeline("offsets = \"by_consumer\"\ngroup_metadata = false")),
+    EXPECT_EQ(rejection_in(with_pipeline("offsets = \"by_consumer\"\ngroup_metadata = false")),
               "s.toml:30:18: 'group_metadata' is only allowed with offsets = \"in_transaction\"\n");
-    EXPECT_EQ(refusal_in(with_pipeline("workers = 2\nleaves = [\"1s\", \"2s\", \"3s\"]")),
+    EXPECT_EQ(rejection_in(with_pipeline("workers = 2\nleaves = [\"1s\", \"2s\", \"3s\"]")),
               "s.toml:30:10: expected one time, or one for each of the 2 workers ('workers'), "
               "found 3\n");
-    EXPECT_EQ(refusal_in(small_scenario() +
-                         "[[pipeline]]\nname = \"orders\"\nfrom = [\"orders\"]\nto = \"orders\"\n"),
-              "s.toml:23:8: 'orders' is a topic: the worker orders-1 would have the name of a "
-              "partition\ns.toml:25:6: a pipeline cannot write to its input topic\n");
-    EXPECT_EQ(refusal_in(with_pipeline("[[pipeline]]\nname = \"audit\"\nfrom = [\"orders\"]\n"
-                                       "to = \"totals\"")),
+    EXPECT_EQ(
+        rejection_in(small_scenario() +
+                     "[[pipeline]]\nname = \"orders\"\nfrom = [\"orders\"]\nto = \"orders\"\n"),
+        "s.toml:23:8: 'orders' is a topic: the worker orders-1 would have the name of a "
+        "partition\ns.toml:25:6: a pipeline cannot write to its input topic\n");
+    EXPECT_EQ(rejection_in(with_pipeline("[[pipeline]]\nname = \"audit\"\nfrom = [\"orders\"]\n"
+                                         "to = \"totals\"")),
               "s.toml:28:6: the groups accounting and audit both write records of orders to "
               "totals\n"
               "s.toml:32:6: the groups audit and accounting both write records of orders to "
               "totals\n");
-    EXPECT_EQ(refusal_in(with_pipeline("[[pipeline]]\nname = \"consumer\"\nfrom = [\"orders\"]\n"
-                                       "to = \"totals\"\ngroup = \"accounting\"")),
+    EXPECT_EQ(rejection_in(with_pipeline("[[pipeline]]\nname = \"consumer\"\nfrom = [\"orders\"]\n"
+                                         "to = \"totals\"\ngroup = \"accounting\"")),
               "s.toml:30:8: expected a name of letters, digits, '_' and '-' that no other kind of "
               "process has, found 'consumer'\n");
 }
 
-std::string refusal_of_fault(const std::string& action) {
-    return refusal_in(with_pipeline("workers = 2\n\n[[fault]]\nat = \"1s\"\n" + action));
+std::string rejection_of_fault(const std::string& action) {
+    return rejection_in(with_pipeline("workers = 2\n\n[[fault]]\nat = \"1s\"\n" + action));
 }
 
 TEST(Pipelines, pipelines_and_their_transactions_are_fault_targets) {
-    EXPECT_EQ(refusal_of_fault("crash = \"accounting-2\""), "");
-    EXPECT_EQ(refusal_of_fault("crash = \"member(accounting, 1)\""), "");
-    EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-2)\""), "");
-    EXPECT_EQ(refusal_of_fault("crash = \"leader(__transaction_state-49)\""), "");
-    EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-3)\""),
+    EXPECT_EQ(rejection_of_fault("crash = \"accounting-2\""), "");
+    EXPECT_EQ(rejection_of_fault("crash = \"member(accounting, 1)\""), "");
+    EXPECT_EQ(rejection_of_fault("crash = \"coordinator(accounting-2)\""), "");
+    EXPECT_EQ(rejection_of_fault("crash = \"leader(__transaction_state-49)\""), "");
+    EXPECT_EQ(rejection_of_fault("crash = \"coordinator(accounting-3)\""),
               "s.toml:33:9: there is no group 'accounting-3' (did you mean accounting?); the "
               "transactional ids are accounting-1, accounting-2\n");
-    EXPECT_EQ(refusal_in(with_producer("transactional_id = \"orders\"") +
-                         "[[fault]]\nat = \"1s\"\ncrash = \"coordinator(orders-2)\"\n"),
+    EXPECT_EQ(rejection_in(with_producer("transactional_id = \"orders\"") +
+                           "[[fault]]\nat = \"1s\"\ncrash = \"coordinator(orders-2)\"\n"),
               "");
 }
 
 TEST(Messages, can_be_picked_by_transaction) {
     const auto message = [](const std::string& keys) {
-        return refusal_of_fault("message = { " + keys + ", fate = \"drop\" }");
+        return rejection_of_fault("message = { " + keys + ", fate = \"drop\" }");
     };
     EXPECT_EQ(message("api = \"EndTxn\", transactional_id = \"accounting-1\", nth = 2"), "");
     EXPECT_EQ(message("api = \"EndTxn\", transactional_id = \"accounting\""),

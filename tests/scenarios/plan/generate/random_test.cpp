@@ -78,7 +78,7 @@ std::string alarms_of(const RunResult& result) {
     if (result.crash) add("crash: " + *result.crash);
     for (const RunError& error : result.errors) add("error: " + error.what);
     for (const checkers::PropertyVerdict& each : result.verdict.properties) {
-        if (each.promise != checkers::Promise::kPromised || each.caveat) continue;
+        if (each.guaranteed != checkers::Guaranteed::kYes || each.caveat) continue;
         if (each.status == checkers::Status::kViolated ||
             (each.status == checkers::Status::kUndecided && each.summary.empty())) {
             add(fmt::format("{} {}: {}; expected {}; observed {}", to_string(each.status),

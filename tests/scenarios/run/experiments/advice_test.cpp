@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "checkers/explain/advice/advice_row.h"
-#include "checkers/explain/advice/remedies.h"
+#include "checkers/explain/advice/fixes.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/experiments/set_arguments.h"
@@ -213,7 +213,7 @@ const ImpactTotal* find(const Verdict& verdict, Impact impact) {
 }
 
 /// Says what a run did to its users, for messages.
-std::string harms_in(const Verdict& verdict) {
+std::string impacts_in(const Verdict& verdict) {
     std::string text;
     for (const ImpactTotal& each : verdict.run_impact.impacts) {
         text += std::string(to_string(each.impact)) + " " + std::to_string(each.records) + " of " +
@@ -246,7 +246,7 @@ TEST_P(AdviceTest, the_harm_is_gone_with_the_proposed_values) {
     const Plan plan = plan_for(GetParam());
     SetArguments set;
     const Verdict affected = run(plan).verdict;
-    ASSERT_TRUE(find(affected, GetParam().impact)) << harms_in(affected);
+    ASSERT_TRUE(find(affected, GetParam().impact)) << impacts_in(affected);
     for (const std::string_view key : GetParam().keys) {
         int count = 0;
         for (const Advice& advice : affected.advice) {
@@ -254,7 +254,7 @@ TEST_P(AdviceTest, the_harm_is_gone_with_the_proposed_values) {
             std::ranges::move(arguments_for(advice, plan), std::back_inserter(set));
             count += 1;
         }
-        EXPECT_GT(count, 0) << key << " is not proposed:\n" << harms_in(affected);
+        EXPECT_GT(count, 0) << key << " is not proposed:\n" << impacts_in(affected);
     }
     const auto changed = read_plan(to_toml(plan), "plan.toml", set);
     ASSERT_TRUE(changed) << to_string(changed.error().front());
@@ -266,7 +266,7 @@ TEST_P(AdviceTest, the_harm_is_gone_with_the_proposed_values) {
         left += each.impact == GetParam().impact ? each.records : 0;
     for (const auto& each : advised.verdict.readers) removed += each.removed;
     EXPECT_EQ(left, GetParam().impact == Impact::kSkipped ? removed : 0)
-        << harms_in(advised.verdict);
+        << impacts_in(advised.verdict);
 }
 
 INSTANTIATE_TEST_SUITE_P(All, AdviceTest, testing::ValuesIn(all_cases()),
@@ -278,7 +278,7 @@ TEST(AdviceTable, each_row_has_a_case) {
         for (const std::string_view key : each.keys) tested.emplace(each.impact, key);
     }
     for (const auto& row : checkers::advice_rules::advice_table()) {
-        EXPECT_TRUE(sim::find_by(checkers::remedies(), row.key, &checkers::Remedy::key)) << row.key;
+        EXPECT_TRUE(sim::find_by(checkers::fixes(), row.key, &checkers::FixRule::key)) << row.key;
         EXPECT_TRUE(tested.contains({row.impact, row.key}))
             << to_string(row.impact) << " " << row.key;
     }

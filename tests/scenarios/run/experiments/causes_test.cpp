@@ -98,7 +98,7 @@ TEST(ClientErrors, a_send_that_times_out_below_the_minimum_isr_names_both_settin
         rate = 5
         config = { "delivery.timeout.ms" = 2000, "request.timeout.ms" = 1000 })");
     ASSERT_FALSE(errors.empty());
-    EXPECT_FALSE(errors.front().is_refusal);
+    EXPECT_FALSE(errors.front().is_rejection);
     EXPECT_THAT(errors.front().settings,
                 ElementsAre(KeySetting{"topic t", "min.insync.replicas", "2"},
                             KeySetting{"producer-1", "delivery.timeout.ms", "2000"}));

@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "model/facts/trial.h"
+#include "model/events/trial.h"
 #include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
@@ -12,27 +12,27 @@ namespace {
 using namespace sim::literals;
 
 /// What the first fault of a run was said to be, and whom it struck.
-struct Told {
+struct Reported {
     std::string what;
     std::string targets;
     std::size_t ended;
 
-    bool operator==(const Told&) const = default;
+    bool operator==(const Reported&) const = default;
 };
-std::ostream& operator<<(std::ostream& out, const Told& told) {
-    return out << told.what << " / " << told.targets << " / ended " << told.ended;
+std::ostream& operator<<(std::ostream& out, const Reported& reported) {
+    return out << reported.what << " / " << reported.targets << " / ended " << reported.ended;
 }
 
 class Faults : public testing::Test {
 protected:
     /// Runs a small plan with one fault, one second into its phase, for a second.
-    Told with(FaultAction action, std::optional<sim::Duration> lasts = 1_s) {
+    Reported with(FaultAction action, std::optional<sim::Duration> lasts = 1_s) {
         Plan plan = small_plan();
         plan.faults = {fault_at(1_s, std::move(action), lasts)};
-        return told(plan);
+        return reported(plan);
     }
 
-    Told told(const Plan& plan) {
+    Reported reported(const Plan& plan) {
         run_ = record(plan);
         EXPECT_TRUE(run_.result.errors.empty()) << run_.result.errors.front().what;
         EXPECT_FALSE(run_.result.crash) << *run_.result.crash;
@@ -51,7 +51,7 @@ protected:
 };
 
 TEST_F(Faults, crash_kills_a_process_and_starts_it_again) {
-    EXPECT_EQ(with(fault::Crash{"broker-1"}), (Told{"crash broker-1", "broker-1", 1}));
+    EXPECT_EQ(with(fault::Crash{"broker-1"}), (Reported{"crash broker-1", "broker-1", 1}));
     EXPECT_EQ(run_.texts("process_died", "death").front(), "crash");
     EXPECT_EQ(run_.lives_of("broker-1"), 2u);
     EXPECT_TRUE(is_whole_in_the_end());
@@ -59,7 +59,7 @@ TEST_F(Faults, crash_kills_a_process_and_starts_it_again) {
 
 TEST_F(Faults, power_loss_takes_the_host_down_and_up_again) {
     EXPECT_EQ(with(fault::PowerLoss{"broker-2"}),
-              (Told{"cut the power of broker-2", "broker-2", 1}));
+              (Reported{"cut the power of broker-2", "broker-2", 1}));
     EXPECT_EQ(run_.count("host_lost_power"), 1u);
     EXPECT_EQ(run_.lives_of("broker-2"), 2u);
     EXPECT_TRUE(is_whole_in_the_end());
@@ -73,8 +73,8 @@ TEST_F(Faults, wipe_leaves_an_empty_disk_that_is_filled_again) {
 
 TEST_F(Faults, pause_freezes_a_process_and_lets_it_go_on) {
     EXPECT_EQ(with(fault::Pause{"controllers"}),
-              (Told{"pause controller-101 controller-102 controller-103",
-                    "controller-101 controller-102 controller-103", 1}));
+              (Reported{"pause controller-101 controller-102 controller-103",
+                        "controller-101 controller-102 controller-103", 1}));
     EXPECT_EQ(run_.count("process_paused"), 3u);
     EXPECT_EQ(run_.count("process_resumed"), 3u);
 }
@@ -105,7 +105,7 @@ TEST_F(Faults, a_client_that_is_crashed_gives_up_what_it_had_in_flight_and_goes_
 
 TEST_F(Faults, cuts_separate_the_named_hosts) {
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"brokers"}}),
-              (Told{"cut {broker-1} | {broker-2 broker-3}", "broker-1 broker-2 broker-3", 1}));
+              (Reported{"cut {broker-1} | {broker-2 broker-3}", "broker-1 broker-2 broker-3", 1}));
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"controllers"}, true}).what,
               "cut {broker-1} -> {controller-101 controller-102 controller-103}");
     EXPECT_EQ(run_.count("rule_installed"), 1u);
@@ -136,7 +136,7 @@ TEST_F(Faults, refuse_lets_nobody_connect) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Refuse{"broker-1"}, 1_s),
                    fault_at(1100_ms, fault::Reset{{"broker-1"}, {}})};
-    EXPECT_EQ(told(plan).what, "refuse to connect to broker-1");
+    EXPECT_EQ(reported(plan).what, "refuse to connect to broker-1");
     EXPECT_GT(run_.count("connection_refused"), 0u);
 }
 
@@ -175,7 +175,7 @@ TEST_F(Faults, a_bit_rots_at_the_end_of_a_log) {
 
 TEST_F(Faults, clocks_jump_and_drift) {
     EXPECT_EQ(with(fault::ClockJump{"broker-1", -90_s}, std::nullopt),
-              (Told{"set the clock of broker-1 back 90s", "broker-1", 1}));
+              (Reported{"set the clock of broker-1 back 90s", "broker-1", 1}));
     EXPECT_EQ(run_.count("wall_clock_jumped"), 1u) << "it stays wrong";
     EXPECT_EQ(with(fault::ClockDrift{"broker-1", 500}).what,
               "let the clock of broker-1 drift by 500 ppm");
@@ -211,7 +211,7 @@ TEST_F(Faults, an_operator_alters_a_topic_and_gives_it_back_what_it_was_made_wit
     const fault::AlterTopic alter{"orders",
                                   {{"min.insync.replicas", "1"}, {"flush.messages", "1"}}};
     EXPECT_EQ(with(alter, 1_s),
-              (Told{"alter orders: flush.messages=1 min.insync.replicas=1", "", 1}));
+              (Reported{"alter orders: flush.messages=1 min.insync.replicas=1", "", 1}));
     EXPECT_EQ(run_.texts("operator_answered", "error"), (std::vector<std::string>{"", ""}));
     const auto ended = run_.all("fault_ended").front();
     const auto healing = run_.all("phase_began").at(2);
@@ -234,7 +234,7 @@ TEST_F(Faults, a_config_change_is_reverted_though_nobody_listens_at_its_end) {
     plan.phases.faults = 60_s;
     plan.faults = {fault_at(1_s, fault::AlterTopic{"orders", {{"min.insync.replicas", "1"}}}, 2_s),
                    fault_at(2_s, fault::Crash{"controllers"}, 45_s)};
-    told(plan);
+    reported(plan);
     EXPECT_EQ(values_of(run_, "min.insync.replicas"), (std::vector<std::string>{"2", "1", "2"}));
     EXPECT_EQ(run_.count("fault_ended"), 2u);
     EXPECT_TRUE(run_.result.notes.empty()) << run_.result.notes.front();
@@ -254,7 +254,7 @@ TEST_F(Faults, an_operator_creates_a_topic_that_clients_wait_for) {
     plan.consumers[0].topics = {"payments", "orders"};
     plan.cluster.settings["auto.create.topics.enable"] = "false";
     plan.faults = {fault_at(1_s, fault::CreateTopic{{.name = "payments", .partitions = 2}})};
-    EXPECT_EQ(told(plan), (Told{"create topic payments with 2 partitions", "", 1}));
+    EXPECT_EQ(reported(plan), (Reported{"create topic payments with 2 partitions", "", 1}));
     EXPECT_EQ(partitions_read(run_).size(), 4u);
     EXPECT_EQ(run_.result.verdict.result, checkers::Result::kHeld);
 }
@@ -263,7 +263,7 @@ TEST_F(Faults, an_operator_deletes_a_topic_and_its_records_are_not_missed) {
     Plan plan = small_plan();
     plan.cluster.settings["auto.create.topics.enable"] = "false";
     plan.faults = {fault_at(1_s, fault::DeleteTopic{"orders"})};
-    EXPECT_EQ(told(plan), (Told{"delete topic orders", "", 1}));
+    EXPECT_EQ(reported(plan), (Reported{"delete topic orders", "", 1}));
     EXPECT_TRUE(partitions_read(run_).empty());
     const auto* survives = run_.result.verdict.find("durability.acked-survives");
     EXPECT_NE(survives->status, checkers::Status::kViolated) << survives->summary;
@@ -271,7 +271,7 @@ TEST_F(Faults, an_operator_deletes_a_topic_and_its_records_are_not_missed) {
 
 TEST_F(Faults, an_operator_adds_partitions) {
     EXPECT_EQ(with(fault::AddPartitions{"orders", 5}, std::nullopt),
-              (Told{"extend orders to 5 partitions", "", 1}));
+              (Reported{"extend orders to 5 partitions", "", 1}));
     EXPECT_EQ(partitions_read(run_).size(), 5u);
     EXPECT_EQ(run_.result.verdict.result, checkers::Result::kHeld);
 }
@@ -301,10 +301,10 @@ TEST_F(Faults, a_throttle_keeps_a_reassignment_from_ending) {
     for (const char* side : {"leader", "follower"}) {
         auto& alter = std::get<fault::AlterBrokers>(plan.faults[0].action);
         alter.config = {{std::string(side) + ".replication.throttled.rate", "1000000000"}};
-        told(plan);
+        reported(plan);
         EXPECT_LT(time_of_joining(run_), 2_s) << side;
         alter.config.begin()->second = "100";
-        told(plan);
+        reported(plan);
         EXPECT_GE(time_of_joining(run_), 3_s) << side;
         EXPECT_TRUE(is_whole_in_the_end()) << side;
     }
@@ -316,13 +316,13 @@ TEST_F(Faults, roles_are_looked_up_when_the_fault_begins) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{2, 3, 1}, {1, 2, 3}};
     plan.faults = {fault_at(1_s, fault::Cut{{"leader(orders-0)"}, {"followers(orders-0)"}}, 1_s)};
-    EXPECT_EQ(told(plan).what, "cut {broker-2} | {broker-1 broker-3}");
+    EXPECT_EQ(reported(plan).what, "cut {broker-2} | {broker-1 broker-3}");
     plan.faults = {fault_at(1_s, fault::Crash{"follower(orders-0, 1)"}, 1_s)};
-    EXPECT_EQ(told(plan).what, "crash broker-3");
+    EXPECT_EQ(reported(plan).what, "crash broker-3");
     plan.faults = {fault_at(1_s, fault::Pause{"isr(orders-1)"}, 1_s)};
-    EXPECT_EQ(told(plan).targets, "broker-1 broker-2 broker-3");
+    EXPECT_EQ(reported(plan).targets, "broker-1 broker-2 broker-3");
     plan.faults = {fault_at(1_s, fault::Pause{"controller"}, 1_s)};
-    EXPECT_TRUE(told(plan).targets.starts_with("controller-10"));
+    EXPECT_TRUE(reported(plan).targets.starts_with("controller-10"));
 }
 
 TEST_F(Faults, a_fault_whose_role_nobody_has_waits_for_somebody) {
@@ -330,7 +330,7 @@ TEST_F(Faults, a_fault_whose_role_nobody_has_waits_for_somebody) {
     plan.faults = {fault_at(500_ms, fault::Crash{"controllers"}, 1_s),
                    fault_at(1_s, fault::Pause{"controller"}, 100_ms)};
     plan.phases.faults = 10_s;
-    told(plan);
+    reported(plan);
     const auto began = run_.all("fault_began");
     ASSERT_EQ(began.size(), 2u);
     EXPECT_GT(run_.log[began[1]].at, run_.log[run_.all("fault_ended").front()].at);
@@ -340,7 +340,7 @@ TEST_F(Faults, a_process_killed_by_two_faults_restarts_when_both_end) {
     Plan plan = small_plan();
     plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"}, 2_s),
                    fault_at(1_s, fault::PowerLoss{"broker-1"}, 500_ms)};
-    told(plan);
+    reported(plan);
     EXPECT_EQ(run_.lives_of("broker-1"), 2u);
     const auto started = run_.all_by("process_started", "broker-1");
     EXPECT_GE(run_.log[started.back()].at, run_.log[run_.all("fault_ended").back()].at);
@@ -362,7 +362,7 @@ TEST_F(Faults, a_fault_begins_at_the_moment_of_a_fact) {
                                                              .partition = "orders-0",
                                                              .offset = 40}},
                     .lasts = 1_s}};
-    EXPECT_EQ(told(plan).what, "crash broker-1");
+    EXPECT_EQ(reported(plan).what, "crash broker-1");
     const auto began = run_.all("fault_began").front();
     const auto cause = run_.log.find(sim::EventId(run_.log.causes_of(began).front()));
     ASSERT_TRUE(cause);
@@ -376,7 +376,7 @@ TEST_F(Faults, a_fault_begins_so_long_after_the_fact) {
         {.action = fault::Pause{"broker-1"},
          .begins = AtEvent{.when = {.event = "send_invoked", .by = "producer-1"}, .then = 250_ms},
          .lasts = 100_ms}};
-    told(plan);
+    reported(plan);
     const auto began = run_.all("fault_began").front();
     const auto cause = run_.log.find(sim::EventId(run_.log.causes_of(began).front()));
     EXPECT_EQ(run_.log[began].at - run_.log[*cause].at, 250_ms);

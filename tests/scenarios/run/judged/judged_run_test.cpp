@@ -80,7 +80,7 @@ TEST(JudgedRun, with_acks_one_a_leader_cut_off_takes_records_along) {
     EXPECT_EQ(verdict.result, Result::kHeld);
     const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
-    EXPECT_EQ(durability.promise, Promise::kNone);
+    EXPECT_EQ(durability.guaranteed, Guaranteed::kNo);
     EXPECT_GE(durability.witness.size(), 4u);
     EXPECT_LE(durability.witness.size(), 7u);
 }
@@ -109,7 +109,7 @@ TEST(JudgedRun, the_last_replica_standing_loses_what_was_not_promised) {
     const Verdict verdict = judged(plan);
     const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
-    EXPECT_EQ(durability.promise, Promise::kNone);
+    EXPECT_EQ(durability.guaranteed, Guaranteed::kNo);
 }
 
 TEST(JudgedRun, packed_and_plain_entries_give_one_verdict_on_groups_and_pipelines) {

@@ -111,14 +111,14 @@ TEST(MemberWorkload, polls_on_while_a_worker_processes_records) {
     const Recorded run = record(plan);
 
     std::int64_t waiting = 0;
-    std::int64_t waiting_most = 0;
+    std::int64_t max_waiting = 0;
     for (std::size_t i = 0; i < run.log.size(); ++i) {
         if (run.log.kind_of(i) == "final_read_ended") break;
         if (run.log.kind_of(i) == "record_delivered") waiting += 1;
         if (run.log.kind_of(i) == "record_processed") waiting -= 1;
-        waiting_most = std::max(waiting_most, waiting);
+        max_waiting = std::max(max_waiting, waiting);
     }
-    EXPECT_GT(waiting_most, 20) << "50 records a second come, and 33 are processed";
+    EXPECT_GT(max_waiting, 20) << "50 records a second come, and 33 are processed";
     EXPECT_TRUE(have_caught_up(run));
     EXPECT_EQ(committed_when_processed(run), 0u);
 }

@@ -14,7 +14,7 @@ using namespace sim::literals;
 
 /// A producer that does not retry, and the answer to one of its requests is lost: its records are
 /// written, and it reports that they may not be.
-Plan plan_with_lost_answer() {
+Plan plan_with_lost_response() {
     Plan plan = small_plan();
     plan.producers.pop_back();
     plan.producers.front().config["retries"] = "0";
@@ -29,7 +29,7 @@ Plan plan_with_lost_answer() {
 }
 
 TEST(ProducerWorkload, gives_up_what_failed_unless_the_plan_says_otherwise) {
-    const Plan plan = plan_with_lost_answer();
+    const Plan plan = plan_with_lost_response();
     const Recorded run = record(plan);
 
     EXPECT_EQ(run.count("send_invoked"), plan.producers.front().sends.size());
@@ -38,7 +38,7 @@ TEST(ProducerWorkload, gives_up_what_failed_unless_the_plan_says_otherwise) {
 }
 
 TEST(ProducerWorkload, sends_again_what_failed_as_a_new_send_that_says_which_one_it_repeats) {
-    Plan plan = plan_with_lost_answer();
+    Plan plan = plan_with_lost_response();
     plan.producers.front().resend = ResendPlan{.after = 500_ms, .times = 2};
     const Recorded run = record(plan);
 
@@ -62,7 +62,7 @@ TEST(ProducerWorkload, sends_again_what_failed_as_a_new_send_that_says_which_one
 }
 
 TEST(ProducerWorkload, sends_a_record_again_only_so_often) {
-    Plan plan = plan_with_lost_answer();
+    Plan plan = plan_with_lost_response();
     plan.producers.front().sends = {{.at = 2_s, .topic = "orders"}};
     plan.producers.front().resend = ResendPlan{.after = 100_ms, .times = 2};
     plan.faults = {

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/kafka/refusals.h"
+#include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
@@ -57,9 +57,9 @@ TEST(Adaptation, refuses_a_power_loss_only_in_real_time) {
 
 TEST(Adaptation, replaces_a_trigger_instead_of_refusing_it) {
     const Plan plan = plan_named("static_member_skips_second_round");
-    EXPECT_FALSE(real::refusals_of(plan, "x.toml", supervisor::Clock::kVirtual).empty());
+    EXPECT_FALSE(real::rejections_of(plan, "x.toml", supervisor::Clock::kVirtual).empty());
     const Adaptation adapted = adapt(plan, "x.toml", supervisor::Clock::kVirtual).value();
-    EXPECT_TRUE(real::refusals_of(adapted.plan, "x.toml", supervisor::Clock::kVirtual).empty());
+    EXPECT_TRUE(real::rejections_of(adapted.plan, "x.toml", supervisor::Clock::kVirtual).empty());
 }
 
 TEST(Adaptation, has_nothing_to_see_in_a_run_that_holds) {

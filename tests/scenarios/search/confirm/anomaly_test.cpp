@@ -8,13 +8,13 @@
 namespace assize::scenarios::confirm {
 namespace {
 
-using checkers::Promise;
+using checkers::Guaranteed;
 using checkers::PropertyVerdict;
 
 PropertyVerdict violated_by(std::string name, std::string kind,
-                            Promise promise = Promise::kPromised) {
+                            Guaranteed guaranteed = Guaranteed::kYes) {
     return {.name = std::move(name),
-            .promise = promise,
+            .guaranteed = guaranteed,
             .reason = "",
             .status = checkers::Status::kViolated,
             .anomalies = {std::move(kind)}};
@@ -41,7 +41,7 @@ TEST(ConfirmedAnomaly, needs_the_same_kind_and_the_same_promise) {
     EXPECT_FALSE(
         shows(anomaly, verdict_with({violated_by(kDuplicate.name, "repeated-processing")})));
     EXPECT_FALSE(shows(
-        anomaly, verdict_with({violated_by(kDuplicate.name, "duplicate-write", Promise::kNone)})));
+        anomaly, verdict_with({violated_by(kDuplicate.name, "duplicate-write", Guaranteed::kNo)})));
 }
 
 TEST(ConfirmedAnomaly, is_no_lack_of_progress_if_the_model_shows_more) {
@@ -76,11 +76,11 @@ TEST(ConfirmedAnomaly, is_only_that_of_the_caveat_if_one_is_named) {
 }
 
 TEST(ConfirmedAnomaly, has_the_reason_if_it_is_not_promised) {
-    EXPECT_EQ(anomaly_with({kDuplicate}).not_promised, "");
-    PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write", Promise::kNone);
+    EXPECT_EQ(anomaly_with({kDuplicate}).not_guaranteed, "");
+    PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write", Guaranteed::kNo);
     loss.reason = "all disks were wiped";
     loss.caveat = checkers::find_caveat("all-replicas-lose-data");
-    EXPECT_THAT(anomaly_with({loss}).not_promised,
+    EXPECT_THAT(anomaly_with({loss}).not_guaranteed,
                 testing::ContainsRegex("all disks were wiped .* all-replicas-lose-data; see "));
 }
 
@@ -94,7 +94,8 @@ TEST(ConfirmedAnomaly, names_the_violations_that_are_not_tried) {
 }
 
 TEST(ConfirmedAnomaly, is_missing_if_only_nodes_show_the_finding) {
-    const PropertyVerdict allowed = violated_by(kDuplicate.name, "duplicate-write", Promise::kNone);
+    const PropertyVerdict allowed =
+        violated_by(kDuplicate.name, "duplicate-write", Guaranteed::kNo);
     const PropertyVerdict inside = violated_by("log.integrity", "local-invariant");
     EXPECT_THAT(anomaly_of(verdict_with({allowed, inside}), verdict_with({allowed}), "").error(),
                 testing::HasSubstr("log.integrity, but only the events inside its nodes"));

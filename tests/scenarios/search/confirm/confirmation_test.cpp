@@ -51,7 +51,7 @@ TEST(ConfirmedSeed, is_missing_if_no_attempt_shows_the_anomaly) {
 
 TEST(Quotations, depend_on_the_kind_of_violation_and_are_never_invented) {
     const auto quoted = [](const char* property, const char* kind) {
-        return quotations_for({.symptoms = {{property, kind, checkers::Promise::kPromised}}}).at(0);
+        return quotations_for({.symptoms = {{property, kind, checkers::Guaranteed::kYes}}}).at(0);
     };
     EXPECT_THAT(quoted("delivery.at-most-once", "duplicate-write"), HasSubstr("exactly one copy"));
     EXPECT_THAT(quoted("delivery.at-most-once", "repeated-processing"),

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "model/facts.h"
+#include "model/events.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/search/batch/attempt.h"
@@ -38,10 +38,10 @@ public:
     const RaceNames& reached() const { return recorder_.reached(); }
 
 private:
-    template <class Fact>
-    void emit(const Fact& fact) {
+    template <class Payload>
+    void emit(const Payload& event) {
         trace_.emit(sim::Instant::origin(), sim::Emitter{sim::ProcessId(0), sim::IncarnationId(1)},
-                    fact, {.changed = sim::Changed::kYes});
+                    event, {.changed = sim::Changed::kYes});
     }
 
     sim::Trace trace_;

@@ -137,12 +137,12 @@ TEST(RecordNames, a_record_is_named_only_with_its_content_also_when_its_fingerpr
             batch.sends.push_back(send);
         }
         batch.first_record = names.fingerprints().add(records);
-        model::BatchAppended fact{};
-        fact.base = base;
-        fact.leader_epoch = epoch;
-        fact.crc = static_cast<std::uint32_t>(first_send);
-        names.add(batch, fact.crc);
-        names.on_appended("orders-0", fact);
+        model::BatchAppended event{};
+        event.base = base;
+        event.leader_epoch = epoch;
+        event.crc = static_cast<std::uint32_t>(first_send);
+        names.add(batch, event.crc);
+        names.on_appended("orders-0", event);
     };
     for (std::int64_t base = 0; base < 200'000; base += 1'000) append(base, base, 0);
     append(500, 200'000, 1);  // After a truncation.

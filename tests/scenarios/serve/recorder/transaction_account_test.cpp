@@ -34,7 +34,7 @@ TEST(TransactionAccount, the_refused_commit_of_a_fenced_producer_is_not_that_of_
     tell_transaction(account, 0, {"Ongoing", "PrepareAbort", "CompleteAbort"}, "started again");
     EXPECT_FALSE(account.unfinished("t"));
     tell_transaction(account, 2, {"Ongoing", "Ongoing"}, "");
-    account.on_commit_refused(0, {});
+    account.on_commit_rejected(0, {});
     const auto outcomes = account.summary("t").outcomes;
     EXPECT_EQ(outcomes.at("commit_refused").records, 2);
     EXPECT_EQ(outcomes.at("open").records, 4);

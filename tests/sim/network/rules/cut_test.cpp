@@ -63,7 +63,7 @@ TEST(Cut, the_sender_gives_up_after_a_long_cut_and_the_receiver_never_knows) {
 
 TEST(Cut, the_time_between_two_tries_is_bounded) {
     LinkProfile link = millisecond_link();
-    link.retransmit_most = 1_s;
+    link.max_retransmit = 1_s;
     RuleWorld world(link);
     auto cut = world.install<Cut>(kOneSide, kOtherSide, Ways::kBoth);
     world.client_sends(100_ms, "late");

@@ -26,7 +26,7 @@ TEST(FrameRule, singles_out_the_nth_match) {
     world.sim.run_for(10_s);
     EXPECT_EQ(world.by_server.texts, (Texts{"x1", "y", "x2", "x3"}));
     EXPECT_EQ(world.by_server.when, (std::vector{101_ms, 102_ms, 1103_ms, 2001_ms}));
-    EXPECT_EQ(world.facts.count("frame_delayed"), 1u);
+    EXPECT_EQ(world.events.count("frame_delayed"), 1u);
 }
 
 TEST(FrameRule, sees_where_a_frame_goes_and_which_it_is) {
@@ -74,8 +74,8 @@ TEST(FrameRule, a_held_frame_arrives_when_the_last_that_holds_it_is_removed) {
     world.sim.run_until(world.at(3_s));
     EXPECT_EQ(world.by_server.texts, (Texts{"x", "y"}));
     EXPECT_EQ(world.by_server.when, (std::vector{2_s, 2_s}));
-    EXPECT_EQ(world.facts.count("frame_held"), 2u);
-    EXPECT_EQ(world.facts.count("frame_released"), 1u);
+    EXPECT_EQ(world.events.count("frame_held"), 2u);
+    EXPECT_EQ(world.events.count("frame_released"), 1u);
 }
 
 TEST(FrameRule, a_held_frame_of_a_connection_that_is_gone_is_not_released) {
@@ -85,7 +85,7 @@ TEST(FrameRule, a_held_frame_of_a_connection_that_is_gone_is_not_released) {
     world.sim.run_until(world.at(1_s));
     world.network.reset_connections({world.a.id()}, {world.b.id()});
     rule.remove();
-    EXPECT_EQ(world.facts.count("frame_released"), 0u);
+    EXPECT_EQ(world.events.count("frame_released"), 0u);
 }
 
 TEST(FrameRule, a_dropped_frame_takes_the_connection_with_it) {
@@ -98,7 +98,7 @@ TEST(FrameRule, a_dropped_frame_takes_the_connection_with_it) {
     EXPECT_EQ(world.by_server.texts, (Texts{"before", "<reset>"}));
     EXPECT_EQ(world.by_client.texts, (Texts{"<reset>"}));
     EXPECT_EQ(world.by_client.when, (std::vector{102_ms}));
-    EXPECT_EQ(world.facts.count("frame_dropped"), 1u);
+    EXPECT_EQ(world.events.count("frame_dropped"), 1u);
 }
 
 TEST(FrameRule, of_a_frame_whose_remainder_is_dropped_a_prefix_may_arrive) {

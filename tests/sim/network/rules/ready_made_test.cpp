@@ -99,7 +99,7 @@ TEST(Corruption, flips_one_bit_of_a_frame_and_keeps_its_length) {
     EXPECT_EQ(world.by_server.texts[0].size(), 50u);
     EXPECT_EQ(world.by_server.texts[1], "sane, too");
     EXPECT_EQ(world.by_client.texts, (Texts{"sane"}));
-    EXPECT_EQ(world.facts.count("frame_corrupted"), 1u);
+    EXPECT_EQ(world.events.count("frame_corrupted"), 1u);
 }
 
 TEST(RuleDeathTest, a_slowdown_of_less_than_nothing_stops_the_program) {

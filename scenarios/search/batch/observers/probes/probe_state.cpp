@@ -2,17 +2,17 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::scenarios::probes {
 
 namespace {
 
-template <sim::Fact F, class Add>
+template <sim::Payload F, class Add>
 constexpr Memory memory(Add) {
-    return {&sim::kFactKind<F>, [](const sim::Event& event, ProbeState& probe_state) {
-                Add{}(*static_cast<const F*>(event.fact), event, probe_state);
+    return {&sim::kEventKind<F>, [](const sim::Event& event, ProbeState& probe_state) {
+                Add{}(*static_cast<const F*>(event.payload), event, probe_state);
             }};
 }
 
@@ -34,13 +34,13 @@ ProbeState::Transaction::State state_of(std::string_view name) {
 
 constexpr Memory kMemories[]{
     memory<model::BecameLeader>(
-        [](const auto& fact, const sim::Event& event, ProbeState& probe_state) {
+        [](const auto& payload, const sim::Event& event, ProbeState& probe_state) {
             const auto name = subject_of(event, "leader_epoch");
             if (!name) return;
             ProbeState::Partition& partition = probe_state.partitions[*name];
             std::erase(partition.leaders, event.emitter->process);
             partition.leaders.push_back(event.emitter->process);
-            partition.leader_epoch = std::max(partition.leader_epoch, fact.leader_epoch.value());
+            partition.leader_epoch = std::max(partition.leader_epoch, payload.leader_epoch.value());
         }),
     memory<model::BecameFollower>(
         [](const auto&, const sim::Event& event, ProbeState& probe_state) {
@@ -51,26 +51,26 @@ constexpr Memory kMemories[]{
             retire_leader(event, probe_state);
         }),
     memory<model::RecordsConsumed>(
-        [](const auto& fact, const sim::Event& event, ProbeState& probe_state) {
+        [](const auto& payload, const sim::Event& event, ProbeState& probe_state) {
             const auto name = subject_of(event, "records");
             if (!name) return;
             std::int64_t& consumed = probe_state.partitions[*name].consumed;
-            consumed = std::max(consumed, fact.position_after.value());
+            consumed = std::max(consumed, payload.position_after.value());
         }),
     memory<model::PartitionChanged>(
-        [](const auto& fact, const sim::Event& event, ProbeState& probe_state) {
+        [](const auto& payload, const sim::Event& event, ProbeState& probe_state) {
             const auto name = subject_of(event, "leader_epoch");
             if (!name) return;
-            probe_state.partitions[*name].isr = fact.isr;
-            probe_state.partitions[*name].elr = fact.elr;
+            probe_state.partitions[*name].isr = payload.isr;
+            probe_state.partitions[*name].elr = payload.elr;
         }),
     memory<model::BrokerRegistrationAccepted>(
-        [](const auto& fact, const sim::Event&, ProbeState& probe_state) {
-            set_fenced(probe_state, fact.broker, fact.fenced);
+        [](const auto& payload, const sim::Event&, ProbeState& probe_state) {
+            set_fenced(probe_state, payload.broker, payload.fenced);
         }),
     memory<model::BrokerFencingChanged>(
-        [](const auto& fact, const sim::Event&, ProbeState& probe_state) {
-            set_fenced(probe_state, fact.broker, fact.fenced);
+        [](const auto& payload, const sim::Event&, ProbeState& probe_state) {
+            set_fenced(probe_state, payload.broker, payload.fenced);
         }),
     memory<model::ControllerActivated>(
         [](const auto&, const sim::Event& event, ProbeState& probe_state) {
@@ -81,9 +81,9 @@ constexpr Memory kMemories[]{
             std::erase(probe_state.active_controllers, event.emitter->process);
         }),
     memory<model::KraftElectionWon>(
-        [](const auto& fact, const sim::Event&, ProbeState& probe_state) {
-            if (!fact.pre_vote)
-                probe_state.metadata_epoch = std::max(probe_state.metadata_epoch, fact.epoch);
+        [](const auto& payload, const sim::Event&, ProbeState& probe_state) {
+            if (!payload.pre_vote)
+                probe_state.metadata_epoch = std::max(probe_state.metadata_epoch, payload.epoch);
         }),
     memory<model::OffsetCommitBegan>(
         [](const auto&, const sim::Event& event, ProbeState& probe_state) {
@@ -96,15 +96,15 @@ constexpr Memory kMemories[]{
             --probe_state.processes[event.emitter->process].commits;
         }),
     memory<model::TransactionStateChanged>(
-        [](const auto& fact, const sim::Event& event, ProbeState& probe_state) {
+        [](const auto& payload, const sim::Event& event, ProbeState& probe_state) {
             const auto name = subject_of(event, "transaction");
             if (!name) return;
-            probe_state.transactions[*name] = {.state = state_of(fact.to),
-                                               .producer_id = fact.producer_id};
+            probe_state.transactions[*name] = {.state = state_of(payload.to),
+                                               .producer_id = payload.producer_id};
         }),
     memory<sim::ProcessStarted>(
-        [](const auto& fact, const sim::Event& event, ProbeState& probe_state) {
-            probe_state.processes[event.emitter->process].host = fact.host;
+        [](const auto& payload, const sim::Event& event, ProbeState& probe_state) {
+            probe_state.processes[event.emitter->process].host = payload.host;
         }),
     memory<sim::ProcessDied>([](const auto&, const sim::Event& event, ProbeState& probe_state) {
         const sim::ProcessId process = event.emitter->process;
@@ -113,8 +113,8 @@ constexpr Memory kMemories[]{
         std::erase(probe_state.active_controllers, process);
         probe_state.processes[process].commits = 0;
     }),
-    memory<sim::HostLostPower>([](const auto& fact, const sim::Event&, ProbeState& probe_state) {
-        probe_state.power_losses.push_back(fact.host);
+    memory<sim::HostLostPower>([](const auto& payload, const sim::Event&, ProbeState& probe_state) {
+        probe_state.power_losses.push_back(payload.host);
     }),
 };
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/fact.h"
+#include "sim/event_kind.h"
 #include "sim/id.h"
 #include "sim/trace.h"
 
@@ -15,7 +15,7 @@ namespace assize::scenarios::probes {
 /// A map whose keys are small numbers, such as name ids or process ids. A key that was never set
 /// has a default-constructed value.
 template <class Key, class T>
-class Table {
+class DenseMap {
 public:
     T& operator[](Key key) {
         if (values_.size() <= key.value()) values_.resize(key.value() + 1);
@@ -56,9 +56,9 @@ struct ProbeState {
         std::int64_t commits = 0;
     };
 
-    Table<sim::NameId, Partition> partitions = {};      // By "topic-partition".
-    Table<sim::NameId, Transaction> transactions = {};  // By transactional id.
-    Table<sim::ProcessId, Process> processes = {};
+    DenseMap<sim::NameId, Partition> partitions = {};      // By "topic-partition".
+    DenseMap<sim::NameId, Transaction> transactions = {};  // By transactional id.
+    DenseMap<sim::ProcessId, Process> processes = {};
     /// The brokers that are fenced, according to the latest decisions of the controllers.
     std::vector<std::int32_t> fenced_brokers = {};
     std::vector<sim::HostId> power_losses = {};  // Hosts that lost power at any time.
@@ -74,7 +74,7 @@ struct ProbeState {
 
 /// A function that updates the ProbeState for one kind of event.
 struct Memory {
-    const sim::FactKind* kind;
+    const sim::EventKind* kind;
     void (*add)(const sim::Event& event, ProbeState& probe_state);
 };
 std::span<const Memory> memories();

@@ -48,7 +48,7 @@ std::vector<std::string> ProbeRecorder::reached() const {
     return names;
 }
 
-ProbeRecorder::Watch& ProbeRecorder::watch_of(const sim::FactKind& kind) {
+ProbeRecorder::Watch& ProbeRecorder::watch_of(const sim::EventKind& kind) {
     std::vector<Watch>& slot = watches_[kind.name_hash % kSlots];
     const auto found = std::ranges::find(slot, &kind, &Watch::kind);
     return found != slot.end() ? *found : slot.emplace_back(Watch{.kind = &kind});

@@ -41,14 +41,14 @@ public:
 private:
     /// The probe conditions to check, and the ProbeState updates to make, for one kind of event.
     struct Watch {
-        const sim::FactKind* kind;
+        const sim::EventKind* kind;
         /// The definitions of the probes that the run has not reached yet.
         std::vector<const probes::Rule*> rules = {};
         std::vector<const probes::Memory*> memories = {};
     };
     static constexpr std::size_t kSlots = 256;
 
-    Watch& watch_of(const sim::FactKind& kind);
+    Watch& watch_of(const sim::EventKind& kind);
 
     sim::Trace& trace_;
     probes::ProbeState probe_state_;

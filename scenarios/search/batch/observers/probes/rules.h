@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "scenarios/search/batch/observers/probes/probe_state.h"
-#include "sim/fact.h"
+#include "sim/event_kind.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios::probes {
@@ -14,7 +14,7 @@ namespace assize::scenarios::probes {
 struct Rule {
     std::string_view name;
     std::string_view meaning;
-    const sim::FactKind* kind;
+    const sim::EventKind* kind;
     bool (*holds)(const sim::Event& event, const ProbeState& probe_state);
 };
 

@@ -19,7 +19,7 @@ std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_
     };
     const bool needs_security = std::ranges::count(kSecurityBugs, bug) > 0;
     Workers worker({}, with_bug);
-    for (std::uint64_t runs = 1; runs <= kRunsToFindMost; ++runs) {
+    for (std::uint64_t runs = 1; runs <= kMaxRunsToFind; ++runs) {
         const std::uint64_t seed = first_seed + runs - 1;
         if (needs_security && draw_swarm(seed, {.bug = bug}).security.empty()) continue;
         worker.give(seed);

@@ -36,7 +36,7 @@ inline constexpr std::array kSecurityBugs{
     model::PlantedBug::kRemovedQuotaStays,     model::PlantedBug::kFetchLargerThanQuota};
 
 /// The number of runs within which the default swarm has to find each of them.
-inline constexpr std::uint64_t kRunsToFindMost = 5'000;
+inline constexpr std::uint64_t kMaxRunsToFind = 5'000;
 
 struct FoundBug {
     std::uint64_t runs;  // Including the one that failed.
@@ -45,7 +45,7 @@ struct FoundBug {
 };
 
 /// Returns the first plan of the default swarm, from that seed on, that breaks a promise with the
-/// bug and holds without it. Returns none after kRunsToFindMost runs. For kSecurityBugs, plans
+/// bug and holds without it. Returns none after kMaxRunsToFind runs. For kSecurityBugs, plans
 /// without security are counted but not run.
 std::optional<FoundBug> find_planted(model::PlantedBug bug, std::uint64_t first_seed);
 

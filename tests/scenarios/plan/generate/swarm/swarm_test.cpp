@@ -379,7 +379,7 @@ TEST_P(HistoricalBug, has_its_cause_in_each_witness_of_its_plan_in_the_museum) {
     ASSERT_EQ(result.verdict.result, checkers::Result::kViolated);
     for (const checkers::PropertyVerdict& each : result.verdict.properties) {
         if (each.status != checkers::Status::kViolated) continue;
-        if (each.promise != checkers::Promise::kPromised) continue;
+        if (each.guaranteed != checkers::Guaranteed::kYes) continue;
         std::string roles;
         for (const checkers::WitnessStep& step : each.witness) roles += step.role + "; ";
         EXPECT_NE(roles.find(cause_of(GetParam())), std::string::npos)

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/facts.h"
-#include "sim/facts.h"
+#include "model/events.h"
+#include "sim/events.h"
 
 namespace assize::scenarios {
 namespace {
@@ -16,12 +16,12 @@ namespace {
 using namespace sim::literals;
 using ProbeNames = std::vector<std::string>;
 
-/// Returns a fact whose other fields are empty.
-template <class Fact, class Set>
-Fact with(Set set) {
-    Fact fact{};
-    set(fact);
-    return fact;
+/// Returns an event whose other fields are empty.
+template <class Payload, class Set>
+Payload with(Set set) {
+    Payload event{};
+    set(event);
+    return event;
 }
 
 /// A short trace with the events that a probe is about.
@@ -32,10 +32,11 @@ public:
     }
 
     /// `process`: 0 for broker-1, 1 for broker-2, 2 for consumer-1.
-    template <class Fact>
-    void emit(std::uint32_t process, const Fact& fact, std::vector<sim::Subject> subjects = {}) {
+    template <class Payload>
+    void emit(std::uint32_t process, const Payload& event,
+              std::vector<sim::Subject> subjects = {}) {
         const sim::Emitter emitter{sim::ProcessId(process), sim::IncarnationId(1)};
-        trace_.emit(sim::Instant::origin() + 1_ms, emitter, fact,
+        trace_.emit(sim::Instant::origin() + 1_ms, emitter, event,
                     {.changed = sim::Changed::kYes, .subjects = subjects});
     }
     sim::Subject subject(std::string_view kind, std::string_view name) {
@@ -175,7 +176,7 @@ TEST(Probes, find_a_coordinator_that_moved_between_decision_and_markers) {
     ShortTrace trace;
     const std::vector<sim::Subject> payments{trace.subject("transaction", "payments")};
     const auto change = [&](std::string_view to) {
-        trace.emit(0, with<model::TransactionStateChanged>([&](auto& fact) { fact.to = to; }),
+        trace.emit(0, with<model::TransactionStateChanged>([&](auto& event) { event.to = to; }),
                    payments);
         trace.emit(1, model::TransactionCoordinatorLoaded{}, payments);
     };

@@ -1,0 +1,56 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+// The table of the changes that `run`, `hunt` and `audit` can advise. The other files of this
+// folder choose rows and values from the causes that a run has recorded. The audit tries the rows
+// that have a usual value.
+
+namespace assize::checkers {
+
+/// The bits of Remedy::Usual::prevents, in the order of the audit's columns.
+namespace prevents {
+inline constexpr unsigned kNothing = 0, kLoss = 1, kNoRecovery = 2, kDuplicates = 4,
+                          kReordering = 8, kSkips = 16, kWriteOutage = 32, kReadOutage = 64,
+                          kFailedSends = 128;
+inline constexpr unsigned kOutages = kWriteOutage | kReadOutage | kFailedSends, kAll = ~0U;
+}  // namespace prevents
+
+struct FixRule {
+    enum class Of : std::uint8_t {
+        kProducers,
+        kConsumers,
+        kTopics,
+        kInternalTopics,
+        kNodes,
+        kContainers
+    };
+    /// For example, kLess means that the present value must be less than the proposed one.
+    enum class If : std::uint8_t { kOther, kLess, kMore, kZero };
+
+    std::string_view key;
+    If when;
+    std::string_view cost;
+    /// The value that suits every cluster, if there is one. For a timeout, it is Kafka's default.
+    struct Usual {
+        /// A row with kNothing exists only because other rows need it. These rows then need no
+        /// other row with the same key.
+        unsigned prevents = prevents::kNothing;
+        Of of = Of::kNodes;
+        const char* value = nullptr;
+        std::string_view needs = {};   // The keys of the changes that this one requires.
+        std::string_view faults = {};  // The only rows of the audit in which to try it, if any.
+    } usual = {};
+};
+
+/// Returns the table. The rows with a usual value are ordered by their cost: containers and
+/// clients, settings of the cluster, more hardware, an upgrade, and finally an fsync after every
+/// write.
+std::span<const FixRule> fixes();
+
+/// Returns the cost of a change. Requires: The table has a row with that key.
+std::string_view cost_of_change(std::string_view key, bool is_raised);
+
+}  // namespace assize::checkers

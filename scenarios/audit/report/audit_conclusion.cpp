@@ -1,0 +1,190 @@
+// Chooses the first lines of an audit's report.
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <span>
+
+#include "model/config/key_text.h"
+#include "reports/words/sentences.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "sim/containers.h"
+
+namespace assize::scenarios::audit::wording {
+
+using reports::count_of;
+
+namespace {
+
+using Phrases = std::vector<std::string>;
+
+/// Counts the topics on which any fault has the cell's impact, and returns a text such as " (7
+/// topics in total)". Returns an empty string if the cell's own fault already affects all of these
+/// topics.
+std::string topics_in_all(const AuditResult& result, CellPosition place) {
+    std::int64_t own = 0, all = 0;
+    for (std::size_t index = 0; index < result.groups.size(); ++index) {
+        const auto impacts = [&](const Row& row) {
+            return sim::contains(row.cells[place.impact].groups, index);
+        };
+        const TopicGroup& group = result.groups[index];
+        if (group.is_internal) continue;
+        if (impacts(*place.row)) own += std::ssize(group.names);
+        if (std::ranges::any_of(result.rows, impacts)) all += std::ssize(group.names);
+    }
+    return all > own ? " (" + count_of(all, "topic") + " in total)" : "";
+}
+
+/// Returns sentences about the impacts that the result line does not mention. Data loss is always
+/// mentioned.
+Phrases other_impact(const AuditResult& result, std::span<const CellPosition> places) {
+    Phrases sentences;
+    const auto add = [&](const char* before, const auto& is_meant, const std::string& after = "") {
+        Phrases faults;
+        for (const CellPosition place : places) {
+            if (is_meant(place) && !sim::contains(faults, place.row->fault))
+                faults.push_back(place.row->fault);
+        }
+        if (!faults.empty()) sentences.push_back(before + listed(faults, 4) + after + ".");
+    };
+    const auto with_impact = [](ImpactKind impact) {
+        return [=](CellPosition place) { return place.impact == impact; };
+    };
+    const auto with_concern = [](Concern concern) {
+        return [=](CellPosition place) { return place.cell().concern == concern; };
+    };
+    std::optional<ImpactKind> named;
+    if (!places.empty() && places.front().cell().concern == Concern::kRisk) {
+        const CellPosition first = places.front();
+        named = first.impact;
+        places = places.subspan(1);
+        add("The same happens after ", with_impact(first.impact), topics_in_all(result, first));
+    }
+    if (named != ImpactKind::kLost)
+        add("Acknowledged records are lost after ", with_impact(ImpactKind::kLost));
+    if (named != ImpactKind::kNotRecovered)
+        add("The cluster does not recover from ", with_impact(ImpactKind::kNotRecovered));
+    if (!named)
+        add("Kafka's guarantees require one intact in-sync replica, so the impact of ",
+            with_concern(Concern::kBeyondReplication), " does not count as a risk");
+    add("Some impacts of ", with_concern(Concern::kAssumedClient),
+        " depend on a client that the audit assumed. Add the files of your clients to test them");
+    return sentences;
+}
+
+/// Returns a sentence for each reason why the table may be incomplete or wrong.
+Phrases doubts_about(const AuditResult& result) {
+    Phrases untried, unchecked, doubts;
+    std::string why_unchecked;
+    for (const Row& row : result.rows) {
+        if (row.runs == 0 && row.not_applicable.empty()) untried.push_back(row.fault);
+        if (row.unchecked > 0) unchecked.push_back(row.fault);
+        if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
+    }
+    for (const Note& note : result.deployment.assumed) {
+        if (note.doubts_cluster) doubts.push_back(note.text);
+    }
+    if (!unchecked.empty()) {
+        doubts.push_back(fmt::format("Records could not be checked after {} ({}).",
+                                     listed(unchecked, 4), why_unchecked));
+    }
+    if (!untried.empty()) doubts.push_back("There is no result for " + listed(untried, 4) + ".");
+    if (!result.topics_left_out.empty()) {
+        doubts.push_back("These topics were not simulated: " + listed(result.topics_left_out, 4) +
+                         ".");
+    }
+    if (!result.known_bugs.empty()) doubts.push_back("Some runs triggered a bug.");
+    return doubts;
+}
+
+/// Returns a sentence such as "The cluster survives 16 of 17 faults, such as one crash".
+std::string survival_sentence(const AuditResult& result) {
+    Phrases examples;
+    for (const Row& row : result.rows) {
+        if (is_survived(row) && examples.size() < 2)
+            examples.push_back(model::config::lowered(row.subject.substr(0, 1)) +
+                               row.subject.substr(1));
+    }
+    const bool has_cluster = !result.deployment.nodes.empty() ||
+                             !result.deployment.topics.empty() || result.deployment.clients.empty();
+    return fmt::format("{} {} of {}{}{}",
+                       has_cluster ? "The cluster survives" : "The clients survive",
+                       std::ranges::count_if(result.rows, is_survived),
+                       count_of(std::ranges::count(result.rows, "", &Row::not_applicable), "fault"),
+                       examples.empty() ? "" : ", such as ", reports::listed(examples));
+}
+
+std::string survived_faults(const AuditResult& result) {
+    // Consecutive seeds take turns among five victims (see RowFaults::any_victim).
+    constexpr std::int64_t kRunsForAllRoles = 5;
+    Phrases faults;
+    bool has_few_runs = false;
+    for (const Row& row : result.rows) {
+        if (!is_survived(row)) continue;
+        faults.push_back(row.fault);
+        has_few_runs |= row.runs < kRunsForAllRoles;
+    }
+    if (faults.empty()) return "";
+    return fmt::format("Survived: {}.{}", fmt::join(faults, ", "),
+                       has_few_runs ? " The runs were too few to hit each role of a node, so more "
+                                      "runs may find more impacts."
+                                    : "");
+}
+
+/// Returns the tone, the label and the sentence of the result line.
+Conclusion result_line(const AuditResult& result, const std::vector<CellPosition>& places) {
+    using enum reports::Tone;
+    if (result.broken_run)
+        return {kBad, "INTERNAL ERROR", "Assize failed in a run: " + result.broken_run->message};
+    const auto starts_with = [&](Concern concern) {
+        return !places.empty() && places.front().cell().concern == concern;
+    };
+    if (starts_with(Concern::kRisk)) {
+        return {std::ranges::any_of(places, &CellPosition::is_severe) ? kBad : kUnsure, "AT RISK",
+                impact_kind_sentence(result, places.front())};
+    }
+    for (const CellPosition place : places) {
+        if (!result.fail_on.contains(place.impact)) continue;
+        return {kBad, "FAILED",
+                fmt::format("--fail-on forbids the {} after {}", kImpactNames[place.impact].noun,
+                            place.row->fault)};
+    }
+    if (std::ranges::none_of(result.rows, &Row::runs))
+        return {kUnsure, "UNDECIDED", "No run ended with a verdict"};
+    if (!result.is_completed || starts_with(Concern::kAssumedClient) ||
+        !doubts_about(result).empty())
+        return {kUnsure, "UNDECIDED", survival_sentence(result)};
+    return {kGood, "PASSED", survival_sentence(result)};
+}
+
+}  // namespace
+
+bool is_survived(const Row& row) {
+    return row.runs > 0 && row.unchecked == 0 &&
+           std::ranges::all_of(row.cells.values, [](const Cell& cell) {
+               return cell.runs == 0 || cell.concern == Concern::kRedelivery;
+           });
+}
+
+Conclusion conclusion_of(const AuditResult& result) {
+    const std::vector<CellPosition> places = affected_places(result);
+    Conclusion conclusion = result_line(result, places);
+    if (!result.is_completed)
+        conclusion.sentence = "The audit has not completed. So far: " + conclusion.sentence;
+    Phrases details = other_impact(result, places);
+    // The result line reports the internal error, so the first risk needs its own sentence.
+    if (result.broken_run && !places.empty() && places.front().cell().concern == Concern::kRisk)
+        details.insert(details.begin(), impact_kind_sentence(result, places.front()) + ".");
+    std::int64_t runs = 0;
+    for (const Row& row : result.rows) runs += row.runs;
+    if (runs > 0 && std::ranges::none_of(result.rows, &Row::unchecked) &&
+        std::ranges::count(places, ImpactKind::kLost, &CellPosition::impact) == 0) {
+        details.push_back("No acknowledged record was lost in " + count_of(runs, "run") + ".");
+    }
+    std::ranges::move(doubts_about(result), std::back_inserter(details));
+    conclusion.detail = fmt::format("{}", fmt::join(details, " "));
+    conclusion.survived = survived_faults(result);
+    return conclusion;
+}
+
+}  // namespace assize::scenarios::audit::wording

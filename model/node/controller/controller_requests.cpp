@@ -267,7 +267,7 @@ wire::EnvelopeResponse respond_to_embedded(sim::Fiber& fiber, ControllerServices
                                            EmbeddedRequest& enclosed) {
     const auto request = read_request<Request>(enclosed.context, enclosed.body);
     if (!request) return rejected(ErrorCode::kInvalidRequest);
-    return response<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
+    return respond<Request>(enclosed.context, handle(fiber, node, enclosed.context, *request));
 }
 
 /// An API that can be sent in an envelope, and the function that opens it.

@@ -7,7 +7,7 @@
 namespace assize::bench {
 
 Pace pace_of_swarm(std::span<const std::uint64_t> seeds, int workers) {
-    scenarios::Workers pool({.count = workers},
+    scenarios::Workers pool({.workers = workers},
                             [](std::uint64_t seed) { return scenarios::draw_plan(seed); });
     const os::Stopwatch stopwatch;
     sim::Duration virtual_time = sim::Duration::zero();

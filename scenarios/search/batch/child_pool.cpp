@@ -24,22 +24,24 @@ sim::Result<void, std::string> ChildPool::start(std::uint64_t job,
     return started;
 }
 
-std::optional<ChildPool::Ended> ChildPool::take() {
+std::optional<ChildPool::Ended> ChildPool::take(const std::function<bool()>& interrupted) {
     constexpr int kPollMs = 20;
-    for (auto each = children_.begin(); each != children_.end(); ++each) {
-        const Ended ended{each->job, each->process.exit_status(), each->clock.elapsed_ns()};
-        if (!ended.exit_status && ended.wall_ns < each->limit_ns) continue;
-        children_.erase(each);
-        return ended;
+    while (running() > 0 && !interrupted()) {
+        for (auto each = children_.begin(); each != children_.end(); ++each) {
+            const Ended ended{each->job, each->process.exit_status(), each->clock.elapsed_ns()};
+            if (!ended.exit_status && ended.wall_ns < each->limit_ns) continue;
+            children_.erase(each);
+            return ended;
+        }
+        poll(nullptr, 0, kPollMs);
     }
-    poll(nullptr, 0, kPollMs);
     return std::nullopt;
 }
 
 void ChildPool::terminate(sim::Duration patience) {
     for (const Child& each : children_) each.process.signal(SIGTERM);
-    for (const os::Stopwatch asked; running() > 0 && asked.elapsed_ns() < patience.nanoseconds();)
-        take();
+    const os::Stopwatch asked;
+    while (take([&] { return asked.elapsed_ns() >= patience.nanoseconds(); })) continue;
     kill();
 }
 

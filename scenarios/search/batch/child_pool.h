@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <limits>
 #include <list>
 #include <optional>
@@ -36,10 +37,9 @@ public:
         std::uint64_t job, const std::vector<std::string>& command, const os::ChildOptions& options,
         std::int64_t limit_ns = std::numeric_limits<std::int64_t>::max());
 
-    /// Returns a program that has ended. Returns std::nullopt if no program ends within a short
-    /// wait.
-    std::optional<Ended> take();
-
+    /// Waits until a program has ended. Returns std::nullopt if no program is running, or if
+    /// `interrupted` returned true. That function may call start().
+    std::optional<Ended> take(const std::function<bool()>& interrupted);
     /// Sends SIGTERM to all programs, and kills those that have not ended after `patience`.
     void terminate(sim::Duration patience);
     void kill() { children_.clear(); }

@@ -28,6 +28,7 @@
 #include "scenarios/plan/permissions.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/child_pool.h"
+#include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/confirm/confirmation.h"
 #include "scenarios/search/confirm/run_on_kafka.h"
 #include "scenarios/search/hunt/hunt_json.h"
@@ -73,26 +74,31 @@ sim::Result<void, std::string> run_children(
     std::size_t next = 0;
     std::size_t awaited = 0;
     std::optional<ProgressLine> progress;
-    while (awaited < runs.size() && !InterruptGuard::is_interrupt_requested()) {
-        if (statuses.contains(awaited)) {
-            progress.reset();  // Remove the progress line, because `on_end` prints.
-            if (!on_end(awaited, statuses[awaited])) break;
-            ++awaited;
-            continue;
-        }
-        if (next < runs.size() && pool.has_room()) {
-            TRY(start_child(pool, next, runs[next]));
-            ++next;
-        }
+    sim::Result<void, std::string> started;
+    bool is_needed = true;
+    const auto start_next = [&] {
+        if (next == runs.size()) return false;
+        started = start_child(pool, next, runs[next]);
+        ++next;
+        return true;
+    };
+    const auto report_in_order = [&](const ChildPool::Ended& ended) {
+        statuses[ended.job] = *ended.exit_status;
+        progress.reset();  // Remove the progress line, because `on_end` prints.
+        for (; is_needed && statuses.contains(awaited); ++awaited)
+            is_needed =
+                !InterruptGuard::is_interrupt_requested() && on_end(awaited, statuses[awaited]);
+    };
+    run_jobs(pool, start_next, report_in_order, [&] {
         if (!progress) progress.emplace(common, "confirming");
         progress->show([&] {
             return fmt::format("{} of at most {} runs have ended, {} running", statuses.size(),
                                runs.size(), pool.running());
         });
-        if (const auto ended = pool.take()) statuses[ended->job] = *ended->exit_status;
-    }
+        return !started || !is_needed || InterruptGuard::is_interrupt_requested();
+    });
     pool.terminate(kTimeToEnd);
-    return {};
+    return started;
 }
 
 std::string attempt_name(std::size_t number) {

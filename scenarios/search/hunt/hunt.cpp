@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/property_table.h"
+#include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/batch/workers/rank_pool.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "scenarios/search/batch/workers/workers.h"
@@ -82,43 +83,6 @@ constexpr std::int64_t kShrinkSeconds = 60;
 /// failures properly than to give each failure too little time.
 constexpr std::int64_t kMinShrinkSeconds = 5;
 
-/// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.
-class HuntJobs {
-public:
-    /// Requires: `options` outlives this object.
-    explicit HuntJobs(const HuntOptions& options)
-        : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
-
-    bool is_replay(std::uint64_t job) const { return job < replays_; }
-    const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
-    /// Requires: `job` does not replay a corpus plan.
-    std::uint64_t run(std::uint64_t job) const { return job - replays_; }
-    std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
-    std::uint64_t seed_of_run(std::uint64_t number) const {
-        return options_.seed + number * options_.shard.count + options_.shard.index;
-    }
-    /// Returns the plan of a job. A corpus plan lists its failure as expected, so its run would
-    /// pass. This function removes the expectation, because the hunt must still report the failure.
-    Plan plan(std::uint64_t job) const {
-        if (!is_replay(job)) return options_.source.plan(seed(job));
-        Plan plan = corpus_entry(job).plan;
-        std::erase_if(plan.expect,
-                      [](auto& each) { return each.second != checkers::Status::kHeld; });
-        // A failure that was found with --strict may violate a guarantee that Kafka does not give
-        // in the plan's configuration. Such a violation does not normally fail a run. Expect the
-        // guarantee to hold, so that the violation fails the run again.
-        const std::string& property = corpus_entry(job).failure.property;
-        if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
-            plan.expect[property] = checkers::Status::kHeld;
-        plan.expected_caveats.clear();
-        return plan;
-    }
-
-private:
-    const HuntOptions& options_;
-    const std::uint64_t replays_;
-};
-
 bool is_same(const Outcome& first, const Outcome& second) {
     using enum Outcome::Ending;
     // A run that hit the real-time limit can stop at any point, so its trace is not comparable.
@@ -126,10 +90,10 @@ bool is_same(const Outcome& first, const Outcome& second) {
     return first.trace_hash == second.trace_hash && first.ending == second.ending;
 }
 
-Workers::Options workers_for(const HuntOptions& options) {
-    Workers::Options workers{.count = options.workers,
-                             .limits = options.of_run,
-                             .wall_seconds = options.wall_seconds_of_run};
+RunPlansOptions workers_for(const HuntOptions& options) {
+    RunPlansOptions workers{.workers = options.workers,
+                            .limits = options.of_run,
+                            .wall_seconds = options.wall_seconds_of_run};
     if (options.ranks) workers.poll_ms = kRankPollMs;
     return workers;
 }
@@ -187,16 +151,13 @@ void Hunt::search() {
 }
 
 void Hunt::search_with(JobPool& workers) {
-    for (;;) {
-        while (workers.has_room()) {
-            const auto job = next_job();
-            if (!job) break;
-            workers.give(*job);
-        }
-        auto done = workers.take([this] { return has_to_stop(); });
-        if (!done) return;
-        add(done->job, std::move(done->outcome));
-    }
+    const auto start_next = [&] {
+        const auto job = next_job();
+        if (job) workers.give(*job);
+        return job.has_value();
+    };
+    const auto on_end = [this](JobPool::Done done) { add(done.job, std::move(done.outcome)); };
+    run_jobs(workers, start_next, on_end, [this] { return has_to_stop(); });
 }
 
 /// Returns the next job to start, or std::nullopt if no more runs should start.
@@ -209,9 +170,7 @@ std::optional<std::uint64_t> Hunt::next_job() {
     if (jobs_.is_replay(next_)) return next_++;
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    // The --runs limit applies to all shards together, so count the earlier runs of all shards.
-    const std::uint64_t before = jobs_.seed(next_) - options_.seed;
-    if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
+    if (!jobs_.is_within_runs(next_)) return std::nullopt;
     return next_++;
 }
 
@@ -331,6 +290,20 @@ bool Hunt::is_over(std::int64_t percent_of_budget) const {
 }
 
 }  // namespace
+
+Plan HuntJobs::plan(std::uint64_t job) const {
+    if (!is_replay(job)) return options_.source.plan(seed(job));
+    Plan plan = corpus_entry(job).plan;
+    std::erase_if(plan.expect, [](auto& each) { return each.second != checkers::Status::kHeld; });
+    // A failure that was found with --strict may violate a guarantee that Kafka does not give
+    // in the plan's configuration. Such a violation does not normally fail a run. Expect the
+    // guarantee to hold, so that the violation fails the run again.
+    const std::string& property = corpus_entry(job).failure.property;
+    if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
+        plan.expect[property] = checkers::Status::kHeld;
+    plan.expected_caveats.clear();
+    return plan;
+}
 
 HuntResult hunt(const HuntOptions& options) {
     return Hunt(options).go();

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/plan/plan.h"
@@ -65,6 +66,38 @@ struct HuntOptions {
     /// longer.
     bool has_real_processes = false;
     std::function<std::string(const Plan&, const Failure&)> hint = {};  // See FailureKind::hint.
+};
+
+/// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.
+class HuntJobs {
+public:
+    /// Requires: `options` outlives this object.
+    explicit HuntJobs(const HuntOptions& options)
+        : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
+
+    std::uint64_t first_new_job() const { return replays_; }
+    bool is_replay(std::uint64_t job) const { return job < replays_; }
+    const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
+    /// Requires: `job` does not replay a corpus plan.
+    std::uint64_t run(std::uint64_t job) const { return job - replays_; }
+    std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
+    std::uint64_t seed_of_run(std::uint64_t number) const {
+        return options_.seed + number * options_.shard.count + options_.shard.index;
+    }
+    /// Returns the plan of a job. A corpus plan lists its failure as expected, so its run would
+    /// pass. This function removes the expectation, because the hunt must still report the failure.
+    Plan plan(std::uint64_t job) const;
+
+    /// Returns true if --runs allows the job. That limit applies to all shards together, so the
+    /// earlier runs of the other shards count.
+    bool is_within_runs(std::uint64_t job) const {
+        const auto& runs = options_.limits.runs;
+        return is_replay(job) || !runs || std::cmp_less(seed(job) - options_.seed, *runs);
+    }
+
+private:
+    const HuntOptions& options_;
+    const std::uint64_t replays_;
 };
 
 /// Runs the plans of the corpus and then new seeds, and groups the failures by signature. The plan

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "scenarios/run/branch.h"
-#include "scenarios/search/batch/workers/workers.h"
+#include "scenarios/search/batch/run_jobs.h"
 
 namespace assize::scenarios {
 
@@ -20,42 +20,35 @@ RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
     return saves_time ? RunStart::kBranchPoint : RunStart::kBeginning;
 }
 
-void run_in_workers(std::size_t needed, const Workers::MakePlan& make_plan, RunStart start,
-                    const RunPlansOptions& options, const OnOutcome& on_outcome) {
-    if (needed == 0) return;
-    Workers workers({.count = options.workers,
-                     .limits = options.limits,
-                     .wall_seconds = options.wall_seconds,
-                     .slowness_of_real_runs = options.slowness_of_real_runs,
-                     .start = start},
-                    make_plan);
-    std::size_t next = 0;
-    std::set<std::size_t> running;
-    while (true) {
-        while (next < needed && workers.has_room()) {
-            workers.give(next);
-            running.insert(next++);
-        }
-        const bool all_ended = running.empty() || *running.begin() >= needed;
-        if (next >= needed && all_ended) return;
-        const auto done = workers.take(options.interrupted);
-        if (!done) return;
-        running.erase(done->job);
-        needed = std::min(needed, on_outcome(done->job, done->outcome));
-    }
-}
-
 }  // namespace
 
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome) {
-    const auto copy_plan = [&](std::uint64_t index) { return *plans[index]; };
-    run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), options, on_outcome);
+    RunPlansOptions chosen = options;
+    chosen.start = start_for(plans, options.workers);
+    run_plans(plans.size(), [&](std::uint64_t index) { return *plans[index]; }, chosen, on_outcome);
 }
 
 void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
                const RunPlansOptions& options, const OnOutcome& on_outcome) {
-    run_in_workers(count, make_plan, RunStart::kBeginning, options, on_outcome);
+    Workers workers(options, make_plan);
+    std::size_t needed = count;
+    std::size_t next = 0;
+    std::set<std::size_t> running;
+    const auto start_next = [&] {
+        if (next >= needed) return false;
+        workers.give(next);
+        running.insert(next++);
+        return true;
+    };
+    const auto on_end = [&](const JobPool::Done& done) {
+        running.erase(done.job);
+        needed = std::min(needed, on_outcome(done.job, done.outcome));
+    };
+    run_jobs(workers, start_next, on_end, [&] {
+        const std::size_t first_open = running.empty() ? next : *running.begin();
+        return first_open >= needed || (options.interrupted && options.interrupted());
+    });
 }
 
 Outcome run_in_worker(const Plan& plan, const RunPlansOptions& options) {

@@ -8,17 +8,9 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/search/batch/attempt.h"
 #include "scenarios/search/batch/outcome.h"
+#include "scenarios/search/batch/workers/workers.h"
 
 namespace assize::scenarios {
-
-struct RunPlansOptions {
-    int workers = 1;
-    AttemptLimits limits = {};
-    std::function<bool()> interrupted = {};
-    // See Workers::Options for these two.
-    int wall_seconds = 60;
-    int slowness_of_real_runs = kSlownessOfRealRuns;
-};
 
 /// Receives the outcome of the plan with the given index. The function returns a number n, which
 /// means that only the first n plans are still needed.
@@ -31,7 +23,7 @@ void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& opt
                const OnOutcome& on_outcome);
 
 /// Like the overload above, but the workers create each plan from its index. Each plan runs from
-/// the start.
+/// `options.start`.
 void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,
                const RunPlansOptions& options, const OnOutcome& on_outcome);
 

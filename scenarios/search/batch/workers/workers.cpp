@@ -18,10 +18,10 @@ constexpr int kMaxKills = 5;
 
 }  // namespace
 
-Workers::Workers(const Options& options, MakePlan make_plan)
+Workers::Workers(const RunPlansOptions& options, MakePlan make_plan)
     : options_(options),
       jobs_{std::move(make_plan), options.limits, options.start},
-      seats_(static_cast<std::size_t>(std::max(options.count, 1))) {}
+      seats_(static_cast<std::size_t>(std::max(options.workers, 1))) {}
 
 bool Workers::has_room() const {
     return std::ranges::any_of(seats_, [](const WorkerSlot& seat) { return !seat.task; });

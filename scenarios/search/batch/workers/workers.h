@@ -30,8 +30,21 @@ public:
     /// Requires: has_room() is true.
     virtual void give(std::uint64_t job) = 0;
     /// Waits for the next result. Results arrive in the order in which the runs finish. Returns
-    /// std::nullopt if there are no jobs, or if `interrupted` returned true.
+    /// std::nullopt if there are no jobs, or if `interrupted` returned true. That function may
+    /// call give().
     virtual std::optional<Done> take(const std::function<bool()>& interrupted) = 0;
+};
+
+struct RunPlansOptions {
+    int workers = 1;
+    AttemptLimits limits = {};
+    std::function<bool()> interrupted = {};  // Ends run_plans() when it returns true.
+    /// A run is stopped after this time, and then ends with kOverLimit.
+    int wall_seconds = 60;
+    /// The factor by which `wall_seconds` grows for a plan with real processes.
+    int slowness_of_real_runs = kSlownessOfRealRuns;
+    int poll_ms = 100;  // The interval at which limits and interruptions are checked.
+    RunStart start = RunStart::kBeginning;
 };
 
 /// Runs plans in parallel in forked processes. A crash, an endless loop or a failed invariant in
@@ -39,25 +52,14 @@ public:
 /// and a new worker continues with the next job. The destructor stops any unfinished runs.
 class Workers final : public JobPool {
 public:
-    struct Options {
-        int count = 1;
-        AttemptLimits limits = {};
-        /// A run is stopped after this time, and then ends with kOverLimit.
-        int wall_seconds = 60;
-        /// The factor by which `wall_seconds` grows for a plan with real processes.
-        int slowness_of_real_runs = kSlownessOfRealRuns;
-        int poll_ms = 100;  // The interval at which take() checks limits and interruptions.
-        RunStart start = RunStart::kBeginning;
-    };
     /// Creates the plan of a job. The function is called in a worker, which has a copy of this
     /// process's memory from the time of the first give().
     using MakePlan = std::function<Plan(std::uint64_t job)>;
 
-    Workers(const Options& options, MakePlan make_plan);
+    Workers(const RunPlansOptions& options, MakePlan make_plan);
 
     bool has_room() const override;
     void give(std::uint64_t job) override;
-    /// The callback `interrupted` is allowed to call give().
     std::optional<Done> take(const std::function<bool()>& interrupted = {}) override;
 
 private:
@@ -78,7 +80,7 @@ private:
     std::optional<Outcome> bury(WorkerSlot& seat);
     std::optional<Outcome> stop_if_too_long(WorkerSlot& seat) const;
 
-    const Options options_;
+    const RunPlansOptions options_;
     const WorkerJobs jobs_;
     std::vector<WorkerSlot> seats_;
 };

@@ -14,6 +14,7 @@
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/quantity_text.h"
+#include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/hunt/app/aimed_faults.h"
 #include "scenarios/search/hunt/app/shrink_by_sessions.h"
 #include "scenarios/search/hunt/findings.h"
@@ -52,7 +53,6 @@ private:
     void search();
     bool start_next();
     bool has_enough_kinds() const;
-    std::uint64_t seed_of(std::uint64_t job) const;
     void add(const std::shared_ptr<HuntedSession>& session);
     void describe(std::size_t kind, const TriedPlan& tried);
     void shrink(std::size_t kind, const std::shared_ptr<HuntedSession>& session);
@@ -71,8 +71,7 @@ private:
     const bool is_exact_ = options_.sessions.has_virtual_time;
     const int confirmations_ = is_exact_ ? 1 : kConfirmingSessions;
     const std::int64_t speed_ = is_exact_ ? kSpeedOfVirtualTime : 1;
-    /// Jobs below this number replay plans from the corpus. All other jobs run new seeds.
-    const std::uint64_t replays_ = hunt_.shard.index == 0 ? hunt_.corpus.size() : 0;
+    const HuntJobs jobs_{hunt_};
     const os::Stopwatch stopwatch_;
     SessionPool pool_{options_.sessions};
     Findings findings_{hunt_};
@@ -125,9 +124,8 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
 }
 
 std::optional<NoHunt> ApplicationHunt::learn() {
-    start(replays_, options_.hunt.source.plan(seed_of(replays_)));
-    std::shared_ptr<HuntedSession> first;
-    while (!first && !has_to_stop()) first = pool_.take();
+    start(jobs_.first_new_job(), options_.hunt.source.plan(jobs_.seed_of_run(0)));
+    const auto first = pool_.take([this] { return has_to_stop(); }).value_or(nullptr);
     if (result().interrupted) return std::nullopt;
     if (!result().errors.empty()) return NoHunt{result().errors.front(), kCannotWriteStatus};
     const Outcome outcome = outcome_of(*first, hunt_.of_run);
@@ -203,21 +201,21 @@ void ApplicationHunt::note_lengths(const Plan& plan, const FaultAims& aims) {
 // --- The search.
 
 void ApplicationHunt::search() {
-    while (!has_to_stop()) {
+    const auto is_paused = [this] {
+        return has_to_stop() || has_enough_kinds() || !unshrunk_.empty();
+    };
+    const auto on_end = [this](const auto& session) { add(session); };
+    while (true) {
+        run_jobs(pool_, [this] { return start_next(); }, on_end, is_paused);
+        if (has_to_stop() || unshrunk_.empty()) return;
         // A failure that has not been shrunk yet comes before one whose plan is only unreliable.
-        const auto next = std::ranges::min_element(
-            unshrunk_, {}, [&](const auto& each) { return shrinks_[each.first]; });
-        if (next != unshrunk_.end()) {
-            const auto found = unshrunk_.extract(next);
-            shrink(found.key(), found.mapped());
-            continue;
-        }
-        if (has_enough_kinds() || (!start_next() && pool_.running() == 0)) return;
-        if (const auto session = pool_.take()) add(session);
+        const auto found = unshrunk_.extract(std::ranges::min_element(
+            unshrunk_, {}, [&](const auto& each) { return shrinks_[each.first]; }));
+        shrink(found.key(), found.mapped());
     }
 }
 
-/// Starts the next session of the search if there is room. Returns false if the search has ended.
+/// Starts the next session of the search. Returns false if the search has ended.
 bool ApplicationHunt::start_next() {
     // Reserve the time to finish a session and to shrink its plan. Shrinking takes about four
     // rounds, with about 25 sessions in all.
@@ -225,27 +223,20 @@ bool ApplicationHunt::start_next() {
         std::min(hunt_.shrink ? first_ns_ * 5 + pool_.pace_ns() * 25 : first_ns_ * 2,
                  budget_seconds_ * kSecondInNs * 3 / 10);
     if (!faults_ || has_enough_kinds() || left_ns() < reserve) return false;
-    // The --runs limit applies to all shards together, so count the earlier sessions of all shards.
-    const auto& runs = hunt_.limits.runs;
-    if (next_ >= replays_ && runs && std::cmp_greater_equal(seed_of(next_) - hunt_.seed, *runs))
-        return false;
-    if (!pool_.has_room()) return true;
+    if (!jobs_.is_within_runs(next_)) return false;
     const std::uint64_t job = next_++;
     // Long faults are tried only early, because shrinking has to repeat them.
     const auto time = sim::Duration::nanoseconds(
         std::min((left_ns() - reserve) / 5 * 3, budget_seconds_ * kSecondInNs / 3));
-    start(job, job < replays_
-                   ? hunt_.corpus[job].plan
-                   : faults_->with_faults(options_.hunt.source.plan(seed_of(job)), time * speed_));
+    start(job,
+          jobs_.is_replay(job)
+              ? hunt_.corpus[job].plan
+              : faults_->with_faults(options_.hunt.source.plan(jobs_.seed(job)), time * speed_));
     return true;
 }
 
 bool ApplicationHunt::has_enough_kinds() const {
     return hunt_.limits.kinds && findings_.new_kinds() >= *hunt_.limits.kinds;
-}
-
-std::uint64_t ApplicationHunt::seed_of(std::uint64_t job) const {
-    return hunt_.seed + (job - replays_) * hunt_.shard.count + hunt_.shard.index;
 }
 
 void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
@@ -262,10 +253,10 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
                 "order = \"partition\" to its [[app.delivery]]");
     }
     const Outcome outcome = outcome_of(*session, hunt_.of_run);
-    if (session->job < replays_) {
+    if (jobs_.is_replay(session->job)) {
         findings_.add_replayed(hunt_.corpus[session->job], outcome);
     } else {
-        const std::uint64_t seed = seed_of(session->job);
+        const std::uint64_t seed = jobs_.seed(session->job);
         hunt_.source.plan = [plan = session->plan](std::uint64_t) { return plan; };
         findings_.add_fresh(seed, outcome);
         for (const auto& [key, example] : result().examples) {
@@ -275,7 +266,7 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
             faults_->learn(session->plan, reactions_to_faults(session->run));
         // Derive the count from the highest job number, because sessions end in any order and some
         // are cancelled.
-        seeds_ = std::max(seeds_, static_cast<std::int64_t>(session->job - replays_ + 1));
+        seeds_ = std::max(seeds_, static_cast<std::int64_t>(jobs_.run(session->job) + 1));
         result().parts.front().runs = seeds_;
     }
     std::vector<FailureKind>& kinds = result().kinds;
@@ -356,25 +347,28 @@ void ApplicationHunt::try_plans(std::vector<TriedPlan>& plans, int tries,
     };
     const std::size_t all = plans.size() * static_cast<std::size_t>(tries);
     std::size_t started = 0;
-    for (std::size_t ended = 0; ended < all && !has_winner() && !has_to_stop() && left_ns() > 0;) {
-        if (started < all && pool_.has_room()) {
-            const std::size_t index = started++ / static_cast<std::size_t>(tries);
-            start(kFirstTrialJob + index, plans[index].plan);
-        }
+    std::size_t ended = 0;
+    const auto start_candidate = [&] {
         // The search continues while the candidates run, but leaves room for the next candidates.
-        if (started == all && pool_.running() + kConfirmingSessions < hunt_.workers) start_next();
-        const auto session = pool_.take();
-        if (session && session->job < kFirstTrialJob) add(session);
-        if (!session || session->job < kFirstTrialJob) continue;
+        if (started == all)
+            return pool_.running() + kConfirmingSessions < hunt_.workers && start_next();
+        const std::size_t index = started++ / static_cast<std::size_t>(tries);
+        start(kFirstTrialJob + index, plans[index].plan);
+        return true;
+    };
+    const auto on_end = [&](const std::shared_ptr<HuntedSession>& session) {
+        if (session->job < kFirstTrialJob) return add(session);
         TriedPlan& tried = plans[session->job - kFirstTrialJob];
         ++ended;
         ++result().repeated;
         ++tried.sessions;
         const Outcome outcome = outcome_of(*session, hunt_.of_run);
-        if (std::ranges::count(outcome.failures, signature, &Failure::signature) == 0) continue;
+        if (std::ranges::count(outcome.failures, signature, &Failure::signature) == 0) return;
         ++tried.failed;
         tried.example = session;
-    }
+    };
+    run_jobs(pool_, start_candidate, on_end,
+             [&] { return ended == all || has_winner() || has_to_stop() || left_ns() <= 0; });
     pool_.cancel(kFirstTrialJob);
 }
 

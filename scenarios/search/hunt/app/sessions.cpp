@@ -137,13 +137,17 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     return {};
 }
 
-std::shared_ptr<HuntedSession> SessionPool::take() {
-    for (const auto& [number, each] : running_) {
-        if (each->clock.elapsed_ns() >= each->limit_ns && !std::exchange(each->was_cut_off, true))
-            children_.signal(number, SIGTERM);
-    }
-    const auto ended = children_.take();
-    if (!ended) return nullptr;
+std::optional<std::shared_ptr<HuntedSession>> SessionPool::take(
+    const std::function<bool()>& interrupted) {
+    const auto ended = children_.take([&] {
+        for (const auto& [number, each] : running_) {
+            if (each->clock.elapsed_ns() >= each->limit_ns &&
+                !std::exchange(each->was_cut_off, true))
+                children_.signal(number, SIGTERM);
+        }
+        return interrupted();
+    });
+    if (!ended) return std::nullopt;
     const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
     session->exit_status = ended->exit_status;
     session->wall_ns = ended->wall_ns;

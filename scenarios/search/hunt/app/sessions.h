@@ -71,8 +71,8 @@ public:
     /// Starts a session that is cut off after `limit_ns`.
     /// Fails: a file cannot be written, or Assize cannot be started.
     sim::Result<void, std::string> start(std::uint64_t job, Plan plan, std::int64_t limit_ns);
-    /// Returns a session that has ended. Returns null if no session ends within a short wait.
-    std::shared_ptr<HuntedSession> take();
+    /// Waits until a session has ended. See ChildPool::take().
+    std::optional<std::shared_ptr<HuntedSession>> take(const std::function<bool()>& interrupted);
     /// Kills the sessions whose jobs are at least `first_job`.
     void cancel(std::uint64_t first_job = 0);
 

@@ -62,7 +62,7 @@ Plan plan_of_job(std::uint64_t job) {
 }
 
 std::map<std::uint64_t, Outcome> outcomes_of(const std::set<std::uint64_t>& jobs,
-                                             const Workers::Options& options) {
+                                             const RunPlansOptions& options) {
     Workers workers(options, plan_of_job);
     std::map<std::uint64_t, Outcome> outcomes;
     const auto take = [&] {
@@ -113,7 +113,7 @@ TEST(Workers, attribute_a_crash_to_its_job_and_go_on) {
         {kExit, "the process ended itself with exit code 3"},
     };
     const auto outcomes =
-        outcomes_of({1, 2, kAbort, kInvariant, kSegfault, kThrow, kExit, 200, 201}, {.count = 2});
+        outcomes_of({1, 2, kAbort, kInvariant, kSegfault, kThrow, kExit, 200, 201}, {.workers = 2});
     for (const auto& [job, outcome] : outcomes) {
         const auto message = messages.find(job);
         if (message == messages.end()) {
@@ -129,7 +129,7 @@ TEST(Workers, attribute_a_crash_to_its_job_and_go_on) {
 }
 
 TEST(Workers, report_a_failed_assertion_of_a_checker_as_an_internal_error) {
-    const auto outcomes = outcomes_of({kAssertion, 200}, {.count = 1});
+    const auto outcomes = outcomes_of({kAssertion, 200}, {.workers = 1});
     const Outcome& outcome = outcomes.at(kAssertion);
     EXPECT_EQ(exit_code_of(outcome.ending), ExitCode::kInternal);
     EXPECT_FALSE(outcome.has_verdict());
@@ -141,7 +141,7 @@ TEST(Workers, report_a_failed_assertion_of_a_checker_as_an_internal_error) {
 }
 
 TEST(Workers, stop_an_endless_loop_at_the_limit) {
-    const auto outcomes = outcomes_of({1, kLoop, 2, 3}, {.count = 2, .wall_seconds = 1});
+    const auto outcomes = outcomes_of({1, kLoop, 2, 3}, {.workers = 2, .wall_seconds = 1});
     EXPECT_EQ(outcomes.at(kLoop).ending, Ending::kOverLimit);
     EXPECT_EQ(outcomes.at(kLoop).why, "it ran for 1 s of real time");
     EXPECT_EQ(outcomes.at(3).ending, Ending::kNoVerdict);
@@ -176,7 +176,7 @@ TEST(Workers, stop_a_run_that_exceeds_its_limit_of_events) {
 }
 
 TEST(Workers, run_a_job_again_whose_process_was_killed) {
-    Workers workers({.count = 2}, [](std::uint64_t) { return small_plan(); });
+    Workers workers({.workers = 2}, [](std::uint64_t) { return small_plan(); });
     workers.give(1);
     workers.give(2);
     for (const pid_t child : children()) kill(child, SIGKILL);
@@ -202,9 +202,9 @@ TEST(Workers, answer_an_interrupt_while_a_run_goes_on) {
 
 TEST(Workers, leave_no_process_and_no_descriptor) {
     const auto before = open_descriptors();
-    outcomes_of({1, 2, 3, kAbort, kThrow, 200}, {.count = 3});
+    outcomes_of({1, 2, 3, kAbort, kThrow, 200}, {.workers = 3});
     {
-        Workers stopped({.count = 2}, plan_of_job);
+        Workers stopped({.workers = 2}, plan_of_job);
         stopped.give(kLoop);
     }
     EXPECT_EQ(open_descriptors(), before);
@@ -215,7 +215,7 @@ TEST(Workers, end_with_their_parent) {
     prctl(PR_SET_CHILD_SUBREAPER, 1);  // The workers of a child that is gone become ours.
     const pid_t parent = fork();
     if (parent == 0) {
-        Workers workers({.count = 2}, plan_of_job);
+        Workers workers({.workers = 2}, plan_of_job);
         workers.give(kLoop);
         kill(getpid(), SIGKILL);
     }

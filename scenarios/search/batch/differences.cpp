@@ -12,84 +12,109 @@
 namespace assize::scenarios {
 namespace {
 
-class ClientErrorRecorder final : public sim::TraceSubscriber, private sim::FieldReader {
+/// The kinds of events whose field `error` is an error that a client has received.
+/// The errors of commits are taken from the OffsetCommit responses instead. The Java consumer has
+/// an event for each request of a commit, whereas the model has one event for all of them.
+constexpr std::string_view kEventsWithClientErrors[] = {
+    model::CallFailed::kName,           model::OperatorRequestEnded::kName,
+    model::ProducerBatchRetried::kName, model::ProducerBatchFailed::kName,
+    model::ProducerFailed::kName,       model::TransactionEnded::kName};
+constexpr const char* kCommitApi = "OffsetCommit";
+
+/// Records only the events that client_errors_in() reads, because a comparison needs many runs.
+class ClientErrorRecorder final : public sim::TraceSubscriber {
 public:
-    ClientErrorRecorder(sim::Trace& trace, Symptoms& symptoms)
-        : trace_(trace), symptoms_(symptoms) {
+    ClientErrorRecorder(sim::Trace& trace, reports::EventLog& log) : trace_(trace), log_(log) {
         trace_.subscribe(*this);
     }
     ~ClientErrorRecorder() override { trace_.unsubscribe(*this); }
 
     void on_event(const sim::Event& event) override {
-        const auto* phase = event.as<model::PhaseBegan>();
-        if (phase && phase->phase == model::Phase::kFaults) is_warm_ = true;
-        if (phase) has_faults_ = phase->phase == model::Phase::kFaults;
-        follow_commits(event);
-        const auto* sent = event.as<model::MessageSent>();
-        const bool is_commit = sent && sent->api == "OffsetCommit";
-        kind_ = is_commit ? std::string_view("OffsetCommit") : event.kind.name;
-        if (is_warm_ && (is_commit || sim::contains(kEventsWithClientErrors, kind_)))
-            event.kind.read_fields(event.payload, *this);
+        const auto is_commit = [](auto* message) {
+            return message && message->api == "OffsetCommit";
+        };
+        if (is_commit(event.as<model::MessageSent>()) ||
+            is_commit(event.as<model::MessageReceived>()) || event.as<model::PhaseBegan>() ||
+            event.as<model::ConsumersAwaited>() ||
+            sim::contains(kEventsWithClientErrors, event.kind.name))
+            reports::add_event(log_, event, trace_);
     }
 
 private:
-    /// Adds a symptom if a commit from the faults phase still has no response at the end of the
-    /// run. Later commits do not count, because they may just be in flight.
-    void follow_commits(const sim::Event& event) {
-        using enum model::MessageSide;
-        const auto key_of = [&](const auto* message, model::MessageSide side) {
-            return message && message->api == "OffsetCommit" && message->side == side
-                       ? std::optional(Commit(trace_.name(event.emitter->process), message->peer,
-                                              message->correlation_id))
-                       : std::nullopt;
-        };
-        if (const auto sent = key_of(event.as<model::MessageSent>(), kRequest); sent && has_faults_)
-            commits_.insert(*sent);
-        if (const auto received = key_of(event.as<model::MessageReceived>(), kResponse))
-            commits_.extract(*received);
-        if (event.as<model::ConsumersAwaited>() && !commits_.empty())
-            symptoms_.insert("NO_RESPONSE in OffsetCommit");
-    }
-
-    void text(std::string_view field, std::string_view value) override {
-        if (field == "error" && !value.empty())
-            symptoms_.insert(fmt::format("{} in {}", value, kind_));
-    }
-    void number(std::string_view, std::int64_t) override {}
-    void flag(std::string_view, bool) override {}
-    void numbers(std::string_view, const std::vector<std::int64_t>&) override {}
-    void nothing(std::string_view) override {}
-
     sim::Trace& trace_;
-    Symptoms& symptoms_;
-    std::string_view kind_;
-    bool is_warm_ = false;
-    bool has_faults_ = false;
-    /// The client, the broker and the correlation id of a request that awaits its response.
-    using Commit = std::tuple<std::string, sim::HostId, std::int32_t>;
-    std::multiset<Commit> commits_;
+    reports::EventLog& log_;
 };
 
-Failure failure_for_symptom(std::string symptom, bool concerns_real) {
-    const std::string what =
-        (symptom.find(' ') == symptom.npos ? "a violation of " : "the error ") + symptom;
+/// Returns true if a commit from the faults phase still has no response at the end of the run.
+/// Later commits do not count, because they may just be in flight.
+bool has_unanswered_commit(const reports::EventLog& log) {
+    using Number = std::optional<std::int64_t>;
+    std::multiset<std::tuple<std::string_view, Number, Number>> commits;
+    bool has_faults = false;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log.is<model::ConsumersAwaited>(i)) return !commits.empty();
+        if (log.is<model::PhaseBegan>(i))
+            has_faults = log.text(i, "phase") == to_string(model::Phase::kFaults);
+        if (log.text(i, "api") != kCommitApi) continue;
+        const std::tuple commit(log.process_of(i), log.number(i, "peer"),
+                                log.number(i, "correlation_id"));
+        const bool is_request = log.text(i, "side") == to_string(model::MessageSide::kRequest);
+        if (log.is<model::MessageSent>(i) && is_request && has_faults) commits.insert(commit);
+        if (log.is<model::MessageReceived>(i) && !is_request) commits.extract(commit);
+    }
+    return false;
+}
+
+Failure failure_for_symptom(const Symptom& symptom, bool is_real) {
+    const std::string what = to_words(symptom);
     const std::string model = fmt::format("{} simulated runs", kSeedsOfComparison);
-    std::ranges::replace(symptom, ' ', '-');
     return {.property = kDifferenceProperty,
-            .signature = fmt::format("only-{}-{}", concerns_real ? "real" : "model", symptom),
-            .summary = concerns_real
+            .signature = fmt::format("only-{}-{}{}", is_real ? "real" : "model", symptom.name,
+                                     symptom.source.empty() ? "" : "-in-" + symptom.source),
+            .summary = is_real
                            ? fmt::format("two real runs had {}, but none of {} did", what, model)
                            : fmt::format("all {} had {}, but two real runs did not", model, what)};
 }
 
 }  // namespace
 
+std::string to_words(const Symptom& symptom) {
+    if (symptom.source.empty()) return "a violation of " + symptom.name;
+    return fmt::format("the error {} in {}", symptom.name, symptom.source);
+}
+
+Symptoms client_errors_in(const reports::EventLog& log) {
+    Symptoms errors;
+    bool is_warm = false;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (log.is<model::PhaseBegan>(i))
+            is_warm = log.text(i, "phase") != to_string(model::Phase::kWarmUp);
+        const std::string error(log.text(i, "error").value_or(""));
+        if (!is_warm || error.empty()) continue;
+        if (sim::contains(kEventsWithClientErrors, log.kind_of(i)))
+            errors.insert({error, std::string(log.kind_of(i))});
+        if (log.is<model::MessageSent>(i) && log.text(i, "api") == kCommitApi)
+            errors.insert({error, kCommitApi});
+    }
+    // The excerpt of a long run may have a request without its response.
+    if (!log.outline() && has_unanswered_commit(log)) errors.insert({"NO_RESPONSE", kCommitApi});
+    return errors;
+}
+
+std::vector<Symptom> differences_between(const Symptoms& one, const Symptoms& other) {
+    std::vector<Symptom> differences;
+    std::ranges::set_symmetric_difference(one, other, std::back_inserter(differences));
+    return differences;
+}
+
 RunResult run_for_symptoms(const Plan& plan, RunOptions options, Symptoms& symptoms) {
+    reports::EventLog log;
     options.observers.push_back(
-        [&](sim::Trace& trace) { return std::make_unique<ClientErrorRecorder>(trace, symptoms); });
+        [&](sim::Trace& trace) { return std::make_unique<ClientErrorRecorder>(trace, log); });
     RunResult result = run(plan, options);
+    symptoms.merge(client_errors_in(log));
     for (const checkers::PropertyVerdict& each : result.verdict.properties) {
-        if (each.has_violation()) symptoms.insert(each.name);
+        if (each.has_violation()) symptoms.insert(Symptom{each.name});
     }
     return result;
 }
@@ -98,19 +123,18 @@ std::optional<std::vector<Failure>> differences_from_model(const Symptoms& real,
                                                            const RunAgain& run_again) {
     const std::optional<Symptoms> first = run_again(false, 0);
     if (!first) return std::nullopt;
-    std::vector<std::string> disputed;
-    std::ranges::set_symmetric_difference(real, *first, std::back_inserter(disputed));
+    std::vector<Symptom> disputed = differences_between(real, *first);
     // The expensive real run comes last, because the simulated runs usually settle the dispute.
     for (std::uint64_t offset = 1; offset <= kSeedsOfComparison && !disputed.empty(); ++offset) {
         const bool is_real = offset == kSeedsOfComparison;
         const std::optional<Symptoms> other = run_again(is_real, offset);
         if (!other) return std::nullopt;
-        std::erase_if(disputed, [&](const std::string& each) {
+        std::erase_if(disputed, [&](const Symptom& each) {
             return other->contains(each) != (is_real ? real : *first).contains(each);
         });
     }
     std::vector<Failure> failures;
-    for (const std::string& each : disputed)
+    for (const Symptom& each : disputed)
         failures.push_back(failure_for_symptom(each, real.contains(each)));
     return failures;
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 // Differential testing, which compares a run on real processes with the model's runs of the same
-// plan. See docs/hunt.md#comparing-the-model-with-kafka.
+// plan, for `confirm` and `hunt --compare`. See docs/hunt.md#comparing-the-model-with-kafka.
 
 #include <cstdint>
 #include <functional>
@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/trace/event_log.h"
 #include "scenarios/search/batch/outcome.h"
 
 namespace assize::scenarios {
@@ -18,16 +19,24 @@ namespace assize::scenarios {
 /// The value of Failure::property for a difference between the model and real processes.
 inline constexpr const char* kDifferenceProperty = "difference";
 
-/// The kinds of events whose field `error` is an error that a client has received.
-/// The errors of commits are taken from the OffsetCommit responses instead. The Java consumer has
-/// an event for each request of a commit, whereas the model has one event for all of them.
-inline constexpr std::string_view kEventsWithClientErrors[] = {
-    "call_failed",           "operator_answered", "producer_batch_retried",
-    "producer_batch_failed", "producer_failed",   "transaction_ended"};
+/// Something that went wrong in a run, without the times and ids that differ between any two runs.
+struct Symptom {
+    std::string name;  // A violated guarantee, or an error that a client got.
+    /// The event or the API that had the error. It is empty for a guarantee.
+    std::string source = {};
 
-/// The names of the guarantees that a run has violated, and the errors that its clients got after
-/// the warm-up. An error has the form "REQUEST_TIMED_OUT in producer_batch_retried".
-using Symptoms = std::set<std::string>;
+    auto operator<=>(const Symptom&) const = default;
+};
+using Symptoms = std::set<Symptom>;
+
+/// Returns "a violation of order.key" or "the error REQUEST_TIMED_OUT in call_failed".
+std::string to_words(const Symptom& symptom);
+
+/// Returns the errors that the clients got after the warm-up.
+Symptoms client_errors_in(const reports::EventLog& log);
+
+/// Returns the symptoms that only one of two runs has.
+std::vector<Symptom> differences_between(const Symptoms& one, const Symptoms& other);
 
 /// Like run(), but also adds the symptoms of the run to `symptoms`.
 RunResult run_for_symptoms(const Plan& plan, RunOptions options, Symptoms& symptoms);

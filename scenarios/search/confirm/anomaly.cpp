@@ -20,8 +20,8 @@ bool is_liveness(std::string_view property) {
     return row && row->category == checkers::PropertyCategory::kLiveness;
 }
 
-std::set<Symptom> symptoms_in(const checkers::Verdict& verdict) {
-    std::set<Symptom> symptoms;
+std::set<ViolationKind> symptoms_in(const checkers::Verdict& verdict) {
+    std::set<ViolationKind> symptoms;
     for (const PropertyVerdict& property : verdict.properties) {
         for (const std::string& kind : property.anomalies)
             symptoms.insert({property.name, kind, property.guaranteed});
@@ -31,7 +31,7 @@ std::set<Symptom> symptoms_in(const checkers::Verdict& verdict) {
 
 std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
     std::set<std::string> properties;
-    for (const Symptom& symptom : symptoms_in(verdict)) {
+    for (const ViolationKind& symptom : symptoms_in(verdict)) {
         if (is_liveness(symptom.property)) properties.insert(symptom.property);
     }
     return properties;
@@ -66,7 +66,7 @@ std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdi
 /// violation and the symptom name the same guarantee. The exception is a transaction that stays
 /// open only at the partition leader. The model reports that a consumer does not catch up, but to
 /// clients it looks like a transaction that never closes.
-bool is_symptom_of(const Symptom& symptom,
+bool is_symptom_of(const ViolationKind& symptom,
                    const std::map<std::string, std::vector<std::string>>& finding) {
     if (symptom.property == to_string(checkers::Property::kTransactionsClose) &&
         finding.contains(std::string(to_string(checkers::Property::kConsumersCatchUp))))
@@ -86,7 +86,7 @@ Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
     std::map<std::string_view, std::vector<std::string>> others;
     for (const PropertyVerdict& each : whole.properties) {
         if (!each.has_violation()) continue;
-        const auto is_its = [&](const Symptom& symptom) {
+        const auto is_its = [&](const ViolationKind& symptom) {
             return finding.contains(each.name) &&
                    is_symptom_of(symptom, {{each.name, each.anomalies}});
         };
@@ -122,9 +122,9 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
                         "To test a Kafka that differs from the model, use `assize run --on`",
                         caveat.empty() ? "" : " because of ", caveat));
     }
-    std::set<Symptom> of_safety;
-    std::set<Symptom> of_liveness;
-    for (const Symptom& symptom : symptoms_in(of_clients)) {
+    std::set<ViolationKind> of_safety;
+    std::set<ViolationKind> of_liveness;
+    for (const ViolationKind& symptom : symptoms_in(of_clients)) {
         if (!is_symptom_of(symptom, finding)) continue;
         (is_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
     }
@@ -141,14 +141,14 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
 bool shows(const Anomaly& anomaly, const checkers::Verdict& verdict) {
     if (!anomaly.stalled.empty() && !std::ranges::includes(anomaly.stalled, stalled_in(verdict)))
         return false;
-    return std::ranges::any_of(symptoms_in(verdict), [&](const Symptom& symptom) {
+    return std::ranges::any_of(symptoms_in(verdict), [&](const ViolationKind& symptom) {
         return anomaly.symptoms.contains(symptom);
     });
 }
 
 std::string to_words(const Anomaly& anomaly) {
     std::map<std::string, std::vector<std::string>> by_kind;
-    for (const Symptom& each : anomaly.symptoms) by_kind[each.kind].push_back(each.property);
+    for (const ViolationKind& each : anomaly.symptoms) by_kind[each.kind].push_back(each.property);
     std::vector<std::string> parts;
     for (const auto& [kind, properties] : by_kind)
         parts.push_back(fmt::format("{} ({})", kind, fmt::join(properties, ", ")));

@@ -12,19 +12,19 @@
 namespace assize::scenarios::confirm {
 
 /// One way in which a run violates one guarantee.
-struct Symptom {
+struct ViolationKind {
     std::string property;  // The name of the guarantee, such as "delivery.at-most-once".
     /// The kind of violation, such as "duplicate-write". It comes from PropertyVerdict::anomalies.
     std::string kind;
     checkers::Guaranteed guaranteed;
-    auto operator<=>(const Symptom&) const = default;
+    auto operator<=>(const ViolationKind&) const = default;
 };
 
 /// The failure of a simulated run, described by the symptoms that clients can observe.
 struct Anomaly {
     /// The set is never empty. It contains either only liveness symptoms or no liveness symptoms.
     /// The two kinds are kept apart, because slow nodes alone can cause liveness symptoms.
-    std::set<Symptom> symptoms;
+    std::set<ViolationKind> symptoms;
     /// If `symptoms` are liveness symptoms, this set holds all liveness guarantees that the run
     /// violates. Otherwise the set is empty.
     std::set<std::string> stalled = {};

@@ -278,7 +278,7 @@ void AttemptReport::add_conditions(reports::Document& page) const {
 
 std::vector<std::string> quotations_for(const Anomaly& anomaly) {
     std::vector<std::string> quotations;
-    for (const Symptom& symptom : anomaly.symptoms) {
+    for (const ViolationKind& symptom : anomaly.symptoms) {
         std::string found =
             fmt::format("We know of no statement of Kafka's documentation for the guarantee {}.",
                         symptom.property);

@@ -186,7 +186,7 @@ std::string Confirmation::clients_in_words() const {
 std::string Confirmation::json() const {
     using Json = nlohmann::ordered_json;
     Json symptoms = Json::array();
-    for (const Symptom& each : adaptation.anomaly.symptoms)
+    for (const ViolationKind& each : adaptation.anomaly.symptoms)
         symptoms.push_back({{"property", each.property}, {"kind", each.kind}});
     Json all = Json::array();
     for (const KafkaRun& each : attempts) all.push_back(json_of_kafka_run(each));

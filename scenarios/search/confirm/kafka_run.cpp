@@ -7,14 +7,14 @@
 #include <fstream>
 #include <utility>
 
-#include "scenarios/search/confirm/differences.h"
+#include "scenarios/search/confirm/hints.h"
 
 namespace assize::scenarios::confirm {
 
 namespace {
 
 bool concerns(const Anomaly& anomaly, const std::string& property) {
-    return std::ranges::count(anomaly.symptoms, property, &Symptom::property) > 0;
+    return std::ranges::count(anomaly.symptoms, property, &ViolationKind::property) > 0;
 }
 
 /// Returns the error messages that a child process printed, without the prefix "assize: ".
@@ -43,7 +43,7 @@ std::vector<std::string> idle_faults_of(const SavedRun& run, const SavedRun* mod
 /// Adds the differences between the two runs to `hints`. Also adds the notes that only the real run
 /// has, such as a note that the machine was overloaded.
 void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
-    for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
+    for (std::string& each : hints_from(model.log, run.log)) hints.push_back(std::move(each));
     for (const std::string& note : run.summary.notes) {
         if (!sim::contains(model.summary.notes, note) && !sim::contains(hints, note))
             hints.push_back(note);
@@ -104,7 +104,7 @@ KafkaRun judge_kafka_run(const std::filesystem::path& out, std::uint64_t seed, i
     real_run.folder = real_run.name + "/" + folder.filename().string();
     real_run.hints = idle_faults_of(*run, model);
     const checkers::Verdict& verdict = run->summary.verdict;
-    const auto is_undecided = [&](const Symptom& symptom) {
+    const auto is_undecided = [&](const ViolationKind& symptom) {
         const checkers::PropertyVerdict* found = verdict.find(symptom.property);
         return !found || found->status == checkers::Status::kUndecided;
     };

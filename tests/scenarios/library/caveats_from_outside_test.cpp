@@ -16,7 +16,6 @@
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
-#include "scenarios/search/batch/differences.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios {
@@ -250,32 +249,6 @@ TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {
     plan.cluster.settings["producer.id.expiration.ms"] = "60000";
     plan.producers.front().timestamps = {{.distance = sim::Duration::seconds(-7200)}};
     EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "producer-id-expired"));
-}
-
-TEST(RunForSymptoms, records_the_error_of_a_commit_that_succeeds_after_a_retry) {
-    Plan plan = plan_of_caveat("offset-fetch-below-high-watermark");
-    fault::Message rejected{.api = "OffsetCommit", .fate = fault::Message::Fate::kError};
-    rejected.count = 1;
-    rejected.error = "NOT_COORDINATOR";
-    plan.faults = {plan.faults.front()};
-    plan.faults.front().action = rejected;
-    Symptoms symptoms;
-    run_for_symptoms(plan, {.sees_nodes = false}, symptoms);
-    EXPECT_EQ(symptoms, Symptoms{"NOT_COORDINATOR in OffsetCommit"});
-}
-
-TEST(RunForSymptoms, records_a_commit_without_a_response) {
-    using enum fault::Message::Side;
-    for (const auto side : {kRequest, kResponse}) {
-        Plan plan = plan_of_caveat("offset-fetch-below-high-watermark");
-        fault::Message dropped{.api = "OffsetCommit", .side = side};
-        dropped.count = 1;
-        plan.faults = {plan.faults.front()};
-        plan.faults.front().action = dropped;
-        Symptoms symptoms;
-        run_for_symptoms(plan, {.sees_nodes = false}, symptoms);
-        EXPECT_TRUE(symptoms.contains("NO_RESPONSE in OffsetCommit"));
-    }
 }
 
 /// The broker restarts as in the scenario of the caveat, but it accepts the retries as new batches.

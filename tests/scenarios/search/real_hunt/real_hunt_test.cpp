@@ -8,7 +8,6 @@
 #include "scenarios/kafka/proxy/old_versions.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/search/batch/attempt.h"
-#include "scenarios/search/batch/differences.h"
 #include "scenarios/search/real_hunt/screening.h"
 #include "tests/scenarios/run/plans.h"
 
@@ -94,49 +93,6 @@ TEST(MostPromising, prefers_a_failure_then_rare_states_then_low_cost) {
     EXPECT_EQ(most_promising(plans, outcomes), 2U) << "real nodes do not show this violation";
     outcomes[0].failures = {{"durability.acked-survives", "x"}};
     EXPECT_EQ(most_promising(plans, outcomes), 0U);
-}
-
-using Signatures = std::vector<std::string>;
-
-Signatures signatures_of_differences(const Symptoms& real, const RunAgain& run_again) {
-    const std::vector<Failure> failures = differences_from_model(real, run_again).value();
-    Signatures signatures;
-    for (const Failure& each : failures) signatures.push_back(each.signature);
-    return signatures;
-}
-
-TEST(DifferencesFromModel, are_found_in_both_directions) {
-    const Symptoms real{"both", "NOT_COORDINATOR in call_failed"};
-    const Symptoms model{"both", "order.key"};
-    EXPECT_EQ(
-        signatures_of_differences(real, [&](bool is_real, auto) { return is_real ? real : model; }),
-        (Signatures{"only-real-NOT_COORDINATOR-in-call_failed", "only-model-order.key"}));
-}
-
-TEST(DifferencesFromModel, exclude_what_depends_on_the_seed) {
-    const Symptoms real{"x"};
-    const Symptoms model{"y"};
-    const auto last_seed_agrees = [&](bool is_real, std::uint64_t offset) {
-        EXPECT_FALSE(is_real) << "no second real run is needed";
-        return offset == kSeedsOfComparison - 1 ? real : model;
-    };
-    EXPECT_EQ(signatures_of_differences(real, last_seed_agrees), Signatures{});
-    EXPECT_EQ(signatures_of_differences(real, [&](bool, auto) { return model; }), Signatures{});
-}
-
-TEST(DifferencesFromModel, are_unknown_if_a_run_has_no_verdict) {
-    EXPECT_FALSE(differences_from_model({"x"}, [](bool is_real, auto) {
-        return is_real ? std::nullopt : std::optional(Symptoms{});
-    }));
-}
-
-TEST(RunForSymptoms, records_the_errors_of_clients) {
-    Plan plan = small_plan();
-    const fault::Message held{.api = "Produce", .fate = fault::Message::Fate::kHold};
-    plan.faults = {fault_at(sim::Duration::zero(), held)};
-    Symptoms symptoms;
-    run_for_symptoms(plan, {}, symptoms);
-    EXPECT_TRUE(symptoms.contains("REQUEST_TIMED_OUT in producer_batch_retried"));
 }
 
 template <class Request>

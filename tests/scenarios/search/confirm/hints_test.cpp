@@ -1,4 +1,4 @@
-#include "scenarios/search/confirm/differences.h"
+#include "scenarios/search/confirm/hints.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -25,6 +25,8 @@ EventLog log_with(const std::vector<std::string>& errors, const std::vector<int>
         const EventLog::Value value{EventLog::Value::Type::kText, log.intern(text).value()};
         log.add_field(log.intern(field), value);
     };
+    add("producer_batch_retried", "error", "OF_WARM_UP_" + std::to_string(errors.size()));
+    add("phase_began", "phase", "faults");
     for (const std::string& error : errors) add("producer_batch_retried", "error", error);
     for (const int id : leaders) {
         add("partition_changed", "topic", "orders");
@@ -33,22 +35,22 @@ EventLog log_with(const std::vector<std::string>& errors, const std::vector<int>
     return log;
 }
 
-TEST(Differences, other_ids_of_leaders_and_repeated_errors_are_no_difference) {
-    EXPECT_THAT(differences(log_with({"A", "B"}, {1, 0, 2, 1}),
-                            log_with({"A", "A", "B", "A"}, {3, 3, 0, 1, 3})),
+TEST(Hints, other_ids_of_leaders_and_repeated_errors_are_no_difference) {
+    EXPECT_THAT(hints_from(log_with({"A", "B"}, {1, 0, 2, 1}),
+                           log_with({"A", "A", "B", "A"}, {3, 3, 0, 1, 3})),
                 ElementsAre(HasSubstr("are those of the model")));
 }
 
-TEST(Differences, a_leader_that_returns_is_not_another_one) {
-    EXPECT_THAT(differences(log_with({}, {2, 1, 2, 3, 0, 1}), log_with({}, {2, 1, 2, 3, 0, 3})),
+TEST(Hints, a_leader_that_returns_is_not_another_one) {
+    EXPECT_THAT(hints_from(log_with({}, {2, 1, 2, 3, 0, 1}), log_with({}, {2, 1, 2, 3, 0, 3})),
                 ElementsAre("leaders of orders-0: ..., 1, 2, 3, none, 1 on the model; "
                             "..., 1, 2, 3, none, 3 on Kafka"));
 }
 
-TEST(Differences, the_earliest_comes_first_and_errors_on_one_side_count) {
-    EXPECT_THAT(differences(log_with({}, {1, 2}), log_with({"A"}, {1})),
-                ElementsAre("errors of producer-1: none on the model; A on Kafka",
-                            "leaders of orders-0: 1, 2 on the model; 1 on Kafka"));
+TEST(Hints, errors_on_one_side_count) {
+    EXPECT_THAT(hints_from(log_with({}, {1, 2}), log_with({"A"}, {1})),
+                ElementsAre("leaders of orders-0: 1, 2 on the model; 1 on Kafka",
+                            "only Kafka had the error A in producer_batch_retried"));
 }
 
 }  // namespace

@@ -26,6 +26,10 @@ public:
     virtual void nothing(std::string_view field) = 0;
 };
 
+/// A field with words for reports. It is written to the trace but not hashed, so that a better
+/// wording does not change the hash of a run.
+struct Wording : std::string_view {};
+
 namespace event_detail {
 
 /// Placeholder for any function that takes the name, the member and the meaning of a field.
@@ -85,6 +89,7 @@ inline void add(RunningHash& hash, const std::string& value) {
 inline void add(RunningHash& hash, std::string_view value) {
     hash.add(value);
 }
+inline void add(RunningHash&, Wording) {}
 template <class T>
 void add(RunningHash& hash, const std::optional<T>& value) {
     hash.add(std::uint64_t{value.has_value()});

@@ -21,73 +21,29 @@ ENUM_NAMES(Phase);
 enum class FaultArea : std::uint8_t { kDeath, kPause, kNetwork, kDisk, kClock, kOperator, kDelay };
 ENUM_NAMES(FaultArea);
 
-/// The kinds of faults, split where their descriptions differ. reports/words/fault_forms.cpp shows
-/// the arguments of each.
-enum class FaultForm : std::uint8_t {
-    kOther,
-    kCrash,
-    kShutDown,
-    kPowerLoss,
-    kWipe,
-    kPause,
-    kExpireSession,
-    kReschedule,
-    kRollingRestart,
-    kUpgrade,
-    kRestartWith,
-    kReplaceCluster,
-    kMigrate,
-    kChangeQuorum,
-    kSetFeature,
-    kRemoteStore,
-    kCut,
-    kOneWayCut,
-    kPartition,
-    kSplit,
-    kRing,
-    kSlowLink,
-    kStall,
-    kRefuse,
-    kReset,
-    kCorrupt,
-    kDns,
-    kIdleTimeout,
-    kSomeMessages,
-    kEachMessage,
-    kInjectedResponse,
-    kDelay,
-    kRotLog,
-    kFullDisk,
-    kRottingDisk,
-    kLyingDisk,
-    kSlowDisk,
-    kStuckDisk,
-    kMisdirectingDisk,
-    kFailingDisk,
-    kClockJump,
-    kClockDrift,
-    kSlowProcessing,
-    kPoison,
-    kResetOffsets,
-    kReadOffsets,
-    kReassign,
-    kUncleanElection,
-    kPreferredElection,
-    kCreateTopic,
-    kDeleteTopic,
-    kAddPartitions,
-    kAlter,
-    kDeleteRecords,
-    kDeleteAllRecords,
-    kGrant,
-    kRevoke,
-    kSetQuota,
-    kRemoveQuota,
-    kRotatePassword,
-    kRotateCertificate,
-    kLogIn,
+/// What clients may have to wait for after a fault. Source: docs/kafka/invariants.md#stalls.
+struct Recovery {
+    /// The steps of a recovery. Each step may take as long as some timeouts.
+    enum Step : unsigned {
+        kNoSteps = 0,
+        kReconnect = 1,
+        kNewLeader = 2,  // Clients and followers find a new leader or coordinator.
+        kFencing = 4,    // The session of a broker expires.
+        kElection = 8,   // Another controller becomes active.
+        kRebalance = 16,
+        kEviction = 32,  // The session of a group member expires.
+        kSilence = 64,   // Requests get no response. This may go on while the disturbance lasts.
+        kAllSteps = 127,
+        kEndless = 255,  // The damage may be permanent.
+    };
+
+    constexpr Recovery(unsigned any_steps) : steps(any_steps) {}
+    unsigned steps;
 };
-ENUM_NAMES(FaultForm);
+
+/// Whether a fault stops all traffic of its targets, or all traffic between its sides. Such a fault
+/// can remove a replica from the ISR.
+enum class Silences : bool { kNo, kYes };
 
 /// The duration of a fault: it is over at once, or lasts until it is ended.
 enum class Lasting : std::uint8_t { kAtOnce, kUntilEnd };

@@ -8,7 +8,6 @@
 
 #include "model/events.h"
 #include "reports/trace/timeline.h"
-#include "reports/words/fault_forms.h"
 #include "reports/words/sentences.h"
 #include "sim/events.h"
 
@@ -87,21 +86,21 @@ std::string leader_at(const StoryEvents& events, const StoryEvents::Fault& fault
 
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault,
                            const std::string& remarks) {
-    using model::FaultForm;
-    const FaultWords& words = words_of_form(events.text(fault.began, &model::FaultBegan::form));
-    if ((words.form == FaultForm::kCrash || words.form == FaultForm::kShutDown) &&
-        is_already_down(events, fault)) {
-        return fmt::format("Another {} keeps {} down.{}", words.label, fault.targets.front(),
-                           restart_of(events, fault));
+    const std::string action = events.text(fault.began, &model::FaultBegan::action);
+    if ((action == "crash" || action == "shut_down") && is_already_down(events, fault)) {
+        return fmt::format("Another {} keeps {} down.{}", fault_label(events, fault),
+                           fault.targets.front(), restart_of(events, fault));
     }
-    std::istringstream fields(words.form == FaultForm::kOther
-                                  ? events.text(fault.began, &model::FaultBegan::what)
-                                  : events.text(fault.began, &model::FaultBegan::arguments) + "\t");
+    std::string sentence = events.text(fault.began, &model::FaultBegan::sentence);
+    std::istringstream fields(events.text(fault.began, &model::FaultBegan::arguments) + "\t");
+    if (sentence.empty()) {  // The traces of release 1.0 have only the description.
+        sentence = "a fault starts: $1";
+        fields.str(events.text(fault.began, &model::FaultBegan::what));
+    }
     std::vector<std::string> arguments;
     for (std::string each; std::getline(fields, each, '\t');)
         arguments.push_back(
             with_list_in_words(each, fault, leader_at(events, fault), events.partition));
-    std::string sentence(words.sentence);
     replace_each(sentence, "(s)", fault.targets.size() > 1 ? "" : "s");
     replace_each(sentence, "(es)", fault.targets.size() > 1 ? "" : "es");
     replace_each(
@@ -112,7 +111,8 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
 }
 
 std::string fault_label(const StoryEvents& events, const StoryEvents::Fault& fault) {
-    return std::string(words_of_form(events.text(fault.began, &model::FaultBegan::form)).label);
+    const std::string label = events.text(fault.began, &model::FaultBegan::label);
+    return label.empty() ? "fault" : label;
 }
 
 }  // namespace assize::reports

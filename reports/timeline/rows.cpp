@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/events.h"
-#include "reports/words/fault_forms.h"
 #include "sim/containers.h"
 #include "sim/events.h"
 #include "sim/stable_sort.h"
@@ -135,19 +134,11 @@ std::vector<std::string_view> targets_of(const EventLog& log, std::size_t index)
 }
 
 std::map<std::string, std::size_t> sides_of_fault(const EventLog& log, std::size_t index) {
-    using enum model::FaultForm;
-    constexpr model::FaultForm kWithSides[] = {
-        kCut, kOneWayCut, kPartition, kSplit, kSlowLink, kStall, kCorrupt, kDns, kIdleTimeout};
+    const auto lists = items_in(log.text(index, &model::FaultBegan::side_names).value_or(""), '\t');
     std::map<std::string, std::size_t> sides;
-    if (!sim::contains(kWithSides,
-                       words_of_form(log.text(index, &model::FaultBegan::form).value_or("")).form))
-        return sides;
-    // Each argument but the third lists the processes of one side.
-    const auto arguments =
-        items_in(log.text(index, &model::FaultBegan::arguments).value_or(""), '\t');
-    for (std::size_t side = 1; side <= arguments.size(); ++side) {
-        if (side == 3) continue;
-        for (const std::string_view name : items_in(arguments[side - 1], ' '))
+    if (lists.size() < 2) return sides;
+    for (std::size_t side = 1; side <= lists.size(); ++side) {
+        for (const std::string_view name : items_in(lists[side - 1], ' '))
             sides.emplace(name, side);
     }
     return sides;

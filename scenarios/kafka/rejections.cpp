@@ -30,48 +30,7 @@ namespace assize::scenarios::real {
 
 namespace {
 
-constexpr std::string_view kOnlyInVirtualTime =
-    "in real time, the nodes use the disk and the clock of this machine";
-constexpr std::string_view kNoCorruption = "the content of a real node's files cannot be damaged";
-constexpr std::string_view kNoLogins = "the nodes run without TLS, SASL and an authorizer";
-constexpr std::string_view kNoNames =
-    "real processes reach each other at fixed addresses, without a name server";
-constexpr std::string_view kFixedIds = "the nodes keep the ids with which the run starts";
-
-struct ActionRow {
-    std::string_view action;
-    /// The reason for rejecting the action. Empty if real nodes support it.
-    std::string_view rejection = {};
-    bool suits_clients = false;  // True if the action is rejected only when it targets nodes.
-};
-
-// clang-format off
-constexpr auto kActionRows = std::to_array<ActionRow>({
-    {"crash"}, {"power_loss", kOnlyInVirtualTime, true}, {"wipe"}, {"pause"}, {"shut_down"},
-    {"expire_session"},
-    {"cut"}, {"partition"}, {"ring"}, {"slow_link"}, {"stall"}, {"refuse"}, {"reset"}, {"corrupt"},
-    {"dns", kNoNames}, {"idle_timeout"}, {"message"},
-    {"disk", kOnlyInVirtualTime}, {"disk_full", kOnlyInVirtualTime}, {"rot_log", kNoCorruption},
-    {"clock_jump", kOnlyInVirtualTime, true}, {"clock_drift", kOnlyInVirtualTime, true},
-    {"delay", "the proxy cannot delay work inside a node"},
-    {"reassign"}, {"elect_leader"}, {"create_topic"}, {"delete_topic"}, {"add_partitions"},
-    {"alter_topic"}, {"alter_brokers"}, {"delete_records"},
-    {"slow_processing"}, {"read_offsets"}, {"reset_offsets"}, {"poison"},
-    {"grant", kNoLogins}, {"revoke", kNoLogins}, {"set_quota"}, {"rotate_password", kNoLogins},
-    {"rotate_certificate", kNoLogins}, {"log_in", kNoLogins},
-    {"reschedule", kNoNames}, {"rolling_restart"}, {"restart_with", kFixedIds},
-    {"replace_cluster", kFixedIds},
-    {"change_quorum"}, {"set_feature"}, {"remote_store"}, {"migrate"},
-});
-// clang-format on
-
-template <class... Actions>
-constexpr bool has_row_for_each(std::type_identity<std::variant<Actions...>>) {
-    return std::ranges::equal(kActionRows, std::array{Actions::kKind.name...}, {},
-                              &ActionRow::action);
-}
-static_assert(has_row_for_each(std::type_identity<FaultVariant>()),
-              "each fault needs a row, in the order of FaultAction");
+using namespace fault::on_kafka;
 
 /// Returns the reason why real nodes do not support the action, or an empty string if they do.
 std::string_view rejection_of_action(FaultAction action) {
@@ -93,11 +52,14 @@ std::string_view rejection_of_action(FaultAction action) {
     }
     const auto* roll = std::get_if<fault::RollingRestart>(&action);
     if (roll && roll->new_addresses) return kNoNames;
-    const ActionRow& row = kActionRows[action.index()];
+    const FaultKind& kind = kind_of(action);
+    // The clients keep their simulated hosts, whose power and clocks can fail in real time too.
+    const bool suits_clients =
+        kind.on_kafka == kOnlyInVirtualTime && kind.area != model::FaultArea::kDisk;
     const auto of_clients = [](const Target* target) { return selects_only_clients(*target); };
-    if (row.suits_clients && std::ranges::all_of(references_of(action).all_targets(), of_clients))
+    if (suits_clients && std::ranges::all_of(references_of(action).all_targets(), of_clients))
         return {};
-    return row.rejection;
+    return kind.on_kafka;
 }
 
 std::string_view missing_for(const FaultAction& action, const Plan& plan) {

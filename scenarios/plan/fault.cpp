@@ -13,10 +13,20 @@ namespace {
 
 constexpr std::string_view kBetweenTargets = " + ";
 
+template <class Action>
+constexpr FaultKind complete_kind_of() {
+    constexpr FaultKind kind = Action::kKind;
+    static_assert(
+        kind.name.data() && kind.meaning.data() && kind.noun.data() && kind.on_kafka.data(),
+        "kKind must set all members of FaultKind");
+    static_assert(kind.example.starts_with(kind.name), "the example must start with the name");
+    return kind;
+}
+
 template <class... Action>
 constexpr std::array<FaultKind, sizeof...(Action)> kinds_in(
     std::type_identity<std::variant<Action...>>) {
-    return {Action::kKind...};
+    return {complete_kind_of<Action>()...};
 }
 
 constexpr auto kFaultKinds = kinds_in(std::type_identity<FaultVariant>());

@@ -193,17 +193,7 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
     if (cause) causes.push_back(*cause);
     if (course.effect->sides.empty()) course.effect->sides.push_back(course.effect->targets);
     if (kind.area == model::FaultArea::kDisk) restarts_nodes_ = false;
-    simulation.emit(model::FaultBegan{.fault = course.number,
-                                      .action = std::string(kind.name),
-                                      .targets = in_words(course.effect->targets),
-                                      .what = course.effect->what.line(),
-                                      .area = kind.area,
-                                      .lasting = kind.lasting,
-                                      .form = course.effect->what.form,
-                                      .arguments = fmt::to_string(
-                                          fmt::join(course.effect->what.arguments, "\t")),
-                                      .sides = course.effect->sides,
-                                      .keys = course.effect->keys},
+    simulation.emit(start_event_of(course.number, kind, *course.effect),
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
     course.began_at = simulation.now();

@@ -119,9 +119,15 @@ void tell_of_a_good_send(Storyteller& story, std::int64_t at, std::int64_t offse
 
 void tell_of_the_guarantee(Storyteller& story) {
     story.tell(2'140'000, kNobody,
-               model::FaultBegan{0, "cut", "broker-1 broker-2 broker-3",
-                                 "cut {broker-1} | {broker-2 broker-3}", model::FaultArea::kNetwork,
-                                 model::Lasting::kUntilEnd, model::FaultForm::kCut,
+               model::FaultBegan{0,
+                                 "cut",
+                                 "broker-1 broker-2 broker-3",
+                                 "cut {broker-1} | {broker-2 broker-3}",
+                                 model::FaultArea::kNetwork,
+                                 model::Lasting::kUntilEnd,
+                                 {"network partition"},
+                                 {"a network partition separates $1 from $2(for)"},
+                                 "broker-1\tbroker-2 broker-3",
                                  "broker-1\tbroker-2 broker-3"});
     story.tell(2'190'377, kProducer,
                model::SendInvoked{41, "orders", 0, std::nullopt, "producer-1/41", -1},
@@ -144,8 +150,16 @@ void tell_of_the_guarantee(Storyteller& story) {
 
 void tell_of_the_loss(Storyteller& story) {
     story.tell(2'195'000, kNobody,
-               model::FaultBegan{1, "crash", "broker-1", "crash broker-1", model::FaultArea::kDeath,
-                                 model::Lasting::kUntilEnd, model::FaultForm::kCrash, "broker-1"});
+               model::FaultBegan{1,
+                                 "crash",
+                                 "broker-1",
+                                 "crash broker-1",
+                                 model::FaultArea::kDeath,
+                                 model::Lasting::kUntilEnd,
+                                 {"crash"},
+                                 {"$1 crash(es)"},
+                                 "broker-1",
+                                 "broker-1"});
     story.tell(2'195'000, kBroker1, sim::ProcessDied{sim::Death::kCrash});
     story.tell(2'700'011, kController, partition_changed(2, 6, {2}, true), {story.epoch(6)});
     story.tell(2'702'750, kBroker2,

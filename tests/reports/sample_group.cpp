@@ -99,10 +99,17 @@ sim::EventId tell_of_the_commit(GroupTeller& story) {
 
 /// Returns the death.
 sim::EventId tell_of_the_crash(GroupTeller& story) {
-    story.tell(
-        7'000, kWorld,
-        model::FaultBegan{0, "crash", "consumer-1", "crash consumer-1", model::FaultArea::kDeath,
-                          model::Lasting::kUntilEnd, model::FaultForm::kCrash, "consumer-1"});
+    story.tell(7'000, kWorld,
+               model::FaultBegan{0,
+                                 "crash",
+                                 "consumer-1",
+                                 "crash consumer-1",
+                                 model::FaultArea::kDeath,
+                                 model::Lasting::kUntilEnd,
+                                 {"crash"},
+                                 {"$1 crash(es)"},
+                                 "consumer-1",
+                                 "consumer-1"});
     return story.tell(7'000, kFirstConsumer, sim::ProcessDied{sim::Death::kCrash});
 }
 

@@ -9,40 +9,10 @@
 
 namespace assize::checkers {
 
-namespace {
-
-/// The phrase that names a fault in a sentence, for each action. "{}" is replaced by the targets.
-constexpr std::pair<std::string_view, std::string_view> kFaultNouns[] = {
-    {"crash", "the crash of {}"},
-    {"power_loss", "the power loss of {}"},
-    {"wipe", "the disk loss of {}"},
-    {"pause", "the pause of {}"},
-    {"shut_down", "the shutdown of {}"},
-    {"slow_processing", "the slowdown of {}"},
-    {"disk disk_full rot_log", "a fault of the disk of {}"},
-    {"cut partition ring", "a network partition"},
-    {"slow_link", "a slowdown of the network"},
-    {"stall", "a stall of the network"},
-    {"refuse reset corrupt message", "a network fault"},
-    {"dns", "a fault of the name server"},
-    {"idle_timeout", "the time with an idle timeout"},
-    {"reschedule", "the move of {}"},
-    {"rolling_restart", "the rolling restart"},
-    {"restart_with", "the restart of {} with other ids"},
-    {"replace_cluster", "the replacement of the cluster"},
-    {"reset_offsets", "an attempt to reset offsets"},
-    {"reassign", "a reassignment"},
-};
-
-}  // namespace
-
 std::string name_of_fault(const model::FaultBegan& fault) {
-    for (const auto& [actions, noun] : kFaultNouns) {
-        if (!names_in(actions).contains(fault.action)) continue;
-        const bool is_one = fault.targets.find(' ') == std::string::npos;
-        return fmt::format(fmt::runtime(noun), is_one ? fault.targets : "several processes");
-    }
-    return fmt::format("the fault \"{}\"", fault.what);
+    if (fault.noun.empty()) return fmt::format("the fault \"{}\"", fault.what);
+    const bool is_one = fault.targets.find(' ') == std::string::npos;
+    return fmt::format(fmt::runtime(fault.noun), is_one ? fault.targets : "several processes");
 }
 
 void FaultTimes::on_event(const Events& event) {
@@ -54,12 +24,13 @@ void FaultTimes::on_event(const Events& event) {
         last_at_ = event.at;
         const bool lasts = began->lasting == model::Lasting::kUntilEnd;
         if (lasts) open_.insert(began->fault);
-        const bool blocks = names_in("cut partition stall").contains(began->action);
+        const bool blocks =
+            began->area == model::FaultArea::kNetwork && began->silences == model::Silences::kYes;
         faults_.insert_or_assign(began->fault,
                                  Fault{{event.at, lasts ? sim::Instant::never() : event.at},
                                        blocks ? began->sides : decltype(began->sides)(),
                                        names_in(began->action == "refuse" ? began->targets : "")});
-        std::istringstream ring(began->form == model::FaultForm::kRing ? began->arguments : "");
+        std::istringstream ring(began->action == "ring" ? began->arguments : "");
         for (std::string name; ring >> name;) faults_.at(began->fault).ring.push_back(name);
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         last_at_ = event.at;

@@ -63,7 +63,7 @@ void RunTimes::note_calls(const Events& event) {
     } else if (const auto* rebalance = event.as<model::ConsumerRebalanceBegan>()) {
         if (rebalance->reason == model::kNewPartitionsReason) own().discoveries.push_back(event.id);
     } else if (const auto* fault = event.as<model::FaultBegan>();
-               fault && fault->form == model::FaultForm::kShutDown) {
+               fault && fault->action == "shut_down") {
         for (const std::string& name : names_in(fault->targets)) {
             if (run_.processes().find(name).alive) begin(consumers_[name].shutdowns);
         }

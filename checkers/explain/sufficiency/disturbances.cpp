@@ -14,18 +14,6 @@ namespace assize::checkers {
 
 namespace {
 
-/// The recovery that each fault may need. All other faults may need all steps, and so does a fault
-/// of a node that the cluster cannot spare. A change of a leader is a disturbance of its own.
-constexpr std::pair<std::string_view, unsigned> kStepsOfFaults[] = {
-    {"read_offsets elect_leader", 0},
-    {"shut_down", Disturbance::kReconnect},
-    {"reassign", Disturbance::kReconnect | Disturbance::kNewLeader},
-    {"crash", Disturbance::kReconnect | Disturbance::kNewLeader | Disturbance::kFencing},
-    {"disk disk_full rot_log wipe clock_jump clock_drift delete_topic slow_processing dns "
-     "idle_timeout reschedule restart_with replace_cluster poison reset_offsets",
-     Disturbance::kEndless},
-};
-
 struct TimeoutOfStep {
     /// The owner of the key. The last five apply only with KRaft, with ZooKeeper, to classic
     /// members, to members of KIP-848, and to consumers that reset their position by a duration.
@@ -157,13 +145,8 @@ void Disturbances::on_event(const Events& event) {
 
 void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event) {
     const RunConfig& setup = evidence_.run.setup();
-    const auto row = std::ranges::find_if(kStepsOfFaults, [&](const auto& each) {
-        return names_in(each.first).contains(fault.action);
-    });
-    Disturbance found{{event.at, sim::Instant::never()},
-                      event.id,
-                      name_of_fault(fault),
-                      row == std::end(kStepsOfFaults) ? Disturbance::kAllSteps : row->second};
+    Disturbance found{
+        {event.at, sim::Instant::never()}, event.id, name_of_fault(fault), fault.recovery.steps};
     found.action = fault.action;
     const auto targets = names_in(fault.targets);
     const bool is_stop = fault.action == "shut_down" || fault.action == "crash";

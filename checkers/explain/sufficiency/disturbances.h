@@ -14,18 +14,7 @@ namespace assize::checkers {
 
 /// A fault, or another event that may make clients wait. Source: docs/kafka/invariants.md#stalls.
 struct Disturbance {
-    /// The steps of a recovery. Each step may take as long as some timeouts.
-    enum Step : unsigned {
-        kReconnect = 1,
-        kNewLeader = 2,  // Clients and followers find a new leader or coordinator.
-        kFencing = 4,    // The session of a broker expires.
-        kElection = 8,   // Another controller becomes active.
-        kRebalance = 16,
-        kEviction = 32,  // The session of a group member expires.
-        kSilence = 64,   // Requests get no response. This may go on while the disturbance lasts.
-        kAllSteps = 127,
-        kEndless = 255,  // The damage may be permanent.
-    };
+    using enum model::Recovery::Step;
 
     TimeSpan span;  // Ends at never() while the disturbance lasts.
     sim::EventId event;

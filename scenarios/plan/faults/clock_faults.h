@@ -16,7 +16,11 @@ struct ClockJump {
         .meaning = "the wall clock is set forward, or back",
         .example = R"(clock_jump = { target = "broker-1", by = "-5s" })",
         .area = FaultArea::kClock,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kOnlyInVirtualTime};
     Target target;
     sim::Duration by = sim::Duration::zero();
     static void keys(auto add) {
@@ -34,7 +38,11 @@ struct ClockDrift {
         .meaning = "the wall clock runs too fast, or too slow",
         .example = R"(clock_drift = { target = "broker-1", ppm = 200 })",
         .area = FaultArea::kClock,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kOnlyInVirtualTime};
     Target target;
     std::int64_t parts_per_million = 0;
     static void keys(auto add) {

@@ -28,7 +28,11 @@ struct Delay {
         .meaning = "work inside a node waits at one point; it continues at the latest at the end",
         .example = R"(delay = { target = "brokers", point = "coordinator_load", by = "2s" })",
         .area = FaultArea::kDelay,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = "the proxy cannot delay work inside a node"};
     Target target;
     model::DelayPoint point = model::DelayPoint::kRequestQueue;
     sim::Duration by = sim::Duration::zero();

@@ -19,7 +19,11 @@ struct Reschedule {
                                          "with its disk and a new IP address",
                                      .example = R"(reschedule = "broker-1")",
                                      .area = FaultArea::kDeath,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = "the move of {}",
+                                     .recovery = Recovery::kEndless,
+                                     .silences = Silences::kYes,
+                                     .on_kafka = on_kafka::kNoNames};
     Target target;
     static void keys(auto add) {
         add(Key<&Reschedule::target, as::Target>{"target", "the node to move", kRequired});
@@ -33,7 +37,11 @@ struct RollingRestart {
         .meaning = "nodes are restarted one after another, starting with the highest id",
         .example = R"(rolling_restart = { target = "brokers", wait = "in_sync" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the rolling restart",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     enum class Wait : std::uint8_t { kFixed, kReady, kInSync };
     static constexpr std::array kWaitWords{"fixed", "ready", "in_sync"};
     Target target = "brokers";
@@ -75,7 +83,11 @@ struct RestartWith {
             "end",
         .example = R"(restart_with = { target = "broker-1", node_id = 7 })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the restart of {} with other ids",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kFixedIds};
     Target target;
     std::optional<std::string> cluster_id = std::nullopt;
     std::optional<std::int32_t> node_id = std::nullopt;
@@ -99,7 +111,11 @@ struct ReplaceCluster {
                                          "cluster starts under the same names at the end",
                                      .example = R"(replace_cluster = "another-cluster")",
                                      .area = FaultArea::kDeath,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = "the replacement of the cluster",
+                                     .recovery = Recovery::kEndless,
+                                     .silences = Silences::kYes,
+                                     .on_kafka = on_kafka::kFixedIds};
     std::string cluster_id;
     static void keys(auto add) {
         add(Key<&ReplaceCluster::cluster_id, as::Text>{

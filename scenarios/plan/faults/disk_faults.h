@@ -16,7 +16,11 @@ struct Disk {
         .meaning = "operations on a disk fail, are slow, or lie",
         .example = R"(disk = { target = "broker-1", operation = "sync", effect = "fails" })",
         .area = FaultArea::kDisk,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a fault of the disk of {}",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kOnlyInVirtualTime};
     Target target;
     sim::DiskFault fault;
     /// Declares only the target. The keys for `fault` depend on each other, so DiskTable in
@@ -32,7 +36,11 @@ struct DiskFull {
                                      .meaning = "every write that takes space fails",
                                      .example = R"(disk_full = "broker-1")",
                                      .area = FaultArea::kDisk,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = "a fault of the disk of {}",
+                                     .recovery = Recovery::kEndless,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kOnlyInVirtualTime};
     Target target;
     static void keys(auto add) {
         add(Key<&DiskFull::target, as::Target>{"target", "the node with the full disk", kRequired});
@@ -46,7 +54,11 @@ struct RotLog {
         .meaning = "one bit flips at the end of a partition's log",
         .example = R"(rot_log = { target = "broker-1", partition = "orders-0" })",
         .area = FaultArea::kDisk,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = "a fault of the disk of {}",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoCorruption};
     Target target;
     std::string partition;  // For example "orders-0".
     static void keys(auto add) {

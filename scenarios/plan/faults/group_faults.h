@@ -18,7 +18,11 @@ struct SlowProcessing {
         .meaning = "the application of a group's member takes longer for each record",
         .example = "slow_processing = { target = \"member(billing, 0)\", by = \"10s\" }",
         .area = FaultArea::kPause,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the slowdown of {}",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     sim::Duration by = sim::Duration::zero();
     static void keys(auto add) {
@@ -35,7 +39,11 @@ struct ReadOffsets {
         .meaning = "the operator reads the committed offsets of a group, again and again",
         .example = R"(read_offsets = { group = "billing", every = "100ms" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kNoSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string group;
     sim::Duration every = sim::Duration::seconds(1);
     /// The RequireStable flag of the OffsetFetch request. If true, the coordinator must not return
@@ -60,7 +68,11 @@ struct ResetOffsets {
             "kafka-consumer-groups --reset-offsets",
         .example = R"(reset_offsets = { group = "billing", to = "latest" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = "an attempt to reset offsets",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     enum class To : std::uint8_t { kEarliest, kLatest };
     static constexpr std::array kToWords{"earliest", "latest"};
     std::string group;
@@ -96,7 +108,11 @@ struct Poison {
         .meaning = "a group's application fails on one record each time, until the run ends",
         .example = R"(poison = { group = "billing", partition = "orders-0", policy = "skip" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     static constexpr std::array kPolicyWords{"crash", "retry", "skip", "dead_letter"};
     std::string group;
     std::string partition;

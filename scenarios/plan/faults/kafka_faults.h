@@ -20,7 +20,11 @@ struct ChangeQuorum {
             "only",
         .example = R"(change_quorum = { add = "controller-104", remove = "controller" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::optional<Target> add = std::nullopt;
     std::optional<Target> remove = std::nullopt;
     static void keys(auto key) {
@@ -42,7 +46,11 @@ struct SetFeature {
             "the operator changes the level of a feature, like kafka-features; real Kafka only",
         .example = R"(set_feature = "metadata.version")",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string name;
     std::optional<std::int16_t> level = std::nullopt;
     static void keys(auto add) {
@@ -60,7 +68,11 @@ struct RemoteStore {
                                          "fail, are slow or hang; real Kafka only",
                                      .example = R"(remote_store = { effect = "slow", by = "2s" })",
                                      .area = FaultArea::kDelay,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = kQuoted,
+                                     .recovery = Recovery::kAllSteps,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kSupported};
     enum class Effect : std::uint8_t { kFails, kSlow, kHangs };
     static constexpr std::array kEffectWords{"fails", "slow", "hangs"};
     Effect effect = Effect::kFails;
@@ -88,7 +100,11 @@ struct Migrate {
             "rolling restarts move the cluster from ZooKeeper to KRaft, or back; real Kafka only",
         .example = R"(migrate = "kraft")",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     enum class Stage : std::uint8_t { kZooKeeper, kDualWrite, kKraftBrokers, kKraft };
     static constexpr std::array kStageWords{"zookeeper", "dual_write", "kraft_brokers", "kraft"};
     Stage to = Stage::kKraft;

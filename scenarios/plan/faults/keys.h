@@ -12,14 +12,31 @@
 
 namespace assize::scenarios {
 
+/// A member without a default value. The compiler rejects an initializer that omits it.
+template <class Enum>
+struct RequiredMember {
+    constexpr RequiredMember(Enum given) : value(given) {}
+    constexpr operator Enum() const { return value; }
+    Enum value;
+};
+
 /// A type of fault or operator action. Scenario files, reports, `assize list faults`, the JSON
-/// Schema and docs/scenarios.md use this description.
+/// Schema and docs/scenarios.md use this description. All members are required.
 struct FaultKind {
     std::string_view name;     // The key that selects this action in a [[fault]] table.
     std::string_view meaning;  // One sentence, without an initial capital or a full stop.
     std::string_view example;  // An example line for a [[fault]] table.
-    model::FaultArea area;
-    model::Lasting lasting;
+    RequiredMember<model::FaultArea> area;
+    RequiredMember<model::Lasting> lasting;
+    /// The name of the fault in a sentence, in which "{}" stands for the targets, or
+    /// fault::kQuoted.
+    std::string_view noun;
+    /// The stalls that the fault explains. Most faults need Recovery::kAllSteps, which requires
+    /// that clients recover within their timeouts after the fault has ended.
+    model::Recovery recovery;
+    RequiredMember<model::Silences> silences;
+    /// on_kafka::kSupported, or the reason why the fault cannot be given to real nodes.
+    std::string_view on_kafka;
 };
 
 /// The processes or hosts that a fault affects. A target has one of these forms:
@@ -50,6 +67,24 @@ namespace fault {
 
 using model::FaultArea;
 using model::Lasting;
+using model::Recovery;
+using model::Silences;
+
+/// With this noun, a report quotes the fault's line of the event log.
+inline constexpr std::string_view kQuoted = "";
+
+/// The usual values of FaultKind::on_kafka.
+namespace on_kafka {
+inline constexpr std::string_view kSupported = "";
+inline constexpr std::string_view kOnlyInVirtualTime =
+    "in real time, the nodes use the disk and the clock of this machine";
+inline constexpr std::string_view kNoCorruption =
+    "the content of a real node's files cannot be damaged";
+inline constexpr std::string_view kNoLogins = "the nodes run without TLS, SASL and an authorizer";
+inline constexpr std::string_view kNoNames =
+    "real processes reach each other at fixed addresses, without a name server";
+inline constexpr std::string_view kFixedIds = "the nodes keep the ids with which the run starts";
+}  // namespace on_kafka
 
 /// The types of keys. A key's type determines how its value is read, written and validated. The
 /// type also says what the value refers to, such as a broker or a topic. Assize needs this to draw

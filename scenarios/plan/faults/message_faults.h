@@ -39,7 +39,11 @@ struct Message {
             "timeout expires)",
         .example = R"(message = { api = "Produce", side = "response", nth = 1, fate = "drop" })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a network fault",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     enum class Side : std::uint8_t { kRequest, kResponse };
     enum class Fate : std::uint8_t { kDrop, kDelay, kHold, kCorrupt, kError, kThrottle };
     static constexpr std::array<std::string_view, 2> kSides = {"request", "response"};

@@ -19,7 +19,11 @@ struct Cut {
         .meaning = "no message passes between two sides, or in one direction",
         .example = R"(cut = { from = ["broker-1"], to = ["brokers"], one_way = true })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a network partition",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
     bool one_way = false;  // If true, only the messages that `from` sends are lost.
@@ -38,7 +42,11 @@ struct Partition {
         .meaning = "no message passes between these groups; hosts in none of them reach all",
         .example = R"(partition = { groups = [["broker-1"], ["broker-2", "broker-3"]] })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a network partition",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     std::vector<std::vector<Target>> groups;
     static void keys(auto add) {
         add(Key<&Partition::groups, as::TargetGroups>{
@@ -54,7 +62,11 @@ struct Ring {
         .meaning = "each host reaches its two neighbours only",
         .example = R"(ring = { nodes = ["broker-1", "broker-2", "broker-3"] })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a network partition",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> nodes;
     static void keys(auto add) {
         add(Key<&Ring::nodes, as::Targets>{
@@ -69,7 +81,11 @@ struct SlowLink {
         .meaning = "messages between two sides take longer, or have less bandwidth",
         .example = R"(slow_link = { from = ["clients"], to = ["brokers"], by = "50ms" })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a slowdown of the network",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
     sim::Duration by = sim::Duration::zero();
@@ -94,7 +110,11 @@ struct Stall {
         .meaning = "messages between two sides wait until the end",
         .example = R"(stall = { from = ["broker-1"], to = ["controllers"] })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a stall of the network",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
     static void keys(auto add) {
@@ -109,7 +129,11 @@ struct Refuse {
                                      .meaning = "the host refuses new connections",
                                      .example = R"(refuse = "broker-1")",
                                      .area = FaultArea::kNetwork,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = "a network fault",
+                                     .recovery = Recovery::kAllSteps,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&Refuse::target, as::Target>{"target", "the node that refuses connections",
@@ -124,7 +148,11 @@ struct Reset {
         .meaning = "the connections between two sides are reset",
         .example = R"(reset = { from = ["clients"], to = ["brokers"] })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = "a network fault",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
     static void keys(auto add) {
@@ -140,7 +168,11 @@ struct Corrupt {
         .meaning = "bits flip in the frames that one side sends to the other",
         .example = R"(corrupt = { from = ["clients"], to = ["brokers"], per_mille = 10 })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "a network fault",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
     std::int32_t per_mille = 10;  // How many out of 1,000 frames are corrupted.
@@ -160,7 +192,11 @@ struct Dns {
                                          "the addresses that the nodes had when the fault started",
                                      .example = R"(dns = { effect = "fails", from = ["clients"] })",
                                      .area = FaultArea::kNetwork,
-                                     .lasting = Lasting::kUntilEnd};
+                                     .lasting = Lasting::kUntilEnd,
+                                     .noun = "a fault of the name server",
+                                     .recovery = Recovery::kEndless,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kNoNames};
     enum class Effect : std::uint8_t { kFails, kSlow, kStale };
     static constexpr std::array kEffectWords{"fails", "slow", "stale"};
     Effect effect = Effect::kFails;
@@ -190,7 +226,11 @@ struct IdleTimeout {
         .meaning = "a load balancer or NAT silently forgets connections that are idle for too long",
         .example = R"(idle_timeout = { after = "4m", from = ["clients"] })",
         .area = FaultArea::kNetwork,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the time with an idle timeout",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     sim::Duration after = sim::Duration::zero();
     std::vector<Target> from = {"clients"};
     std::vector<Target> to = {};

@@ -20,7 +20,11 @@ struct Reassign {
         .meaning = "the operator moves a partition to other brokers",
         .example = R"(reassign = { partition = "orders-0", replicas = [2, 3, 4] })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = "a reassignment",
+        .recovery = Recovery::kReconnect | Recovery::kNewLeader,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string partition;
     std::vector<std::int32_t> replicas;
     static void keys(auto add) {
@@ -45,7 +49,11 @@ struct ElectLeader {
         .meaning = "the operator asks for an election",
         .example = R"(elect_leader = { partition = "orders-0", unclean = true })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kNoSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string partition;
     bool unclean = false;
     static void keys(auto add) {
@@ -64,7 +72,11 @@ struct CreateTopic {
         .meaning = "the operator creates a topic, with the keys of a [[topic]]",
         .example = R"(create_topic = { name = "orders", partitions = 3 })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     TopicPlan topic;
     static void keys(auto) {}  // This action uses the keys of a [[topic]].
     bool operator==(const CreateTopic&) const = default;
@@ -75,7 +87,11 @@ struct DeleteTopic {
                                      .meaning = "the operator deletes a topic with its records",
                                      .example = R"(delete_topic = "orders")",
                                      .area = FaultArea::kOperator,
-                                     .lasting = Lasting::kAtOnce};
+                                     .lasting = Lasting::kAtOnce,
+                                     .noun = kQuoted,
+                                     .recovery = Recovery::kEndless,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kSupported};
     std::string topic;
     static void keys(auto add) {
         add(Key<&DeleteTopic::topic, as::Topic>{"topic", "the topic", kRequired});
@@ -89,7 +105,11 @@ struct AddPartitions {
         .meaning = "the operator adds partitions to a topic, until it has so many",
         .example = R"(add_partitions = { topic = "orders", count = 6 })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string topic;
     std::int32_t count = 1;
     bool zookeeper = false;
@@ -111,7 +131,11 @@ struct AlterTopic {
         .meaning = "the operator changes keys of a topic, and changes them back at the end",
         .example = R"(alter_topic = { topic = "orders", config = { "min.insync.replicas" = 1 } })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string topic;
     model::config::Settings config;
     static void keys(auto add) {
@@ -129,7 +153,11 @@ struct AlterBrokers {
         .example =
             R"(alter_brokers = { config = { "leader.replication.throttled.rate" = 100000 } })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     /// If this is empty, the action changes the cluster-wide default.
     std::optional<std::int32_t> broker = std::nullopt;
     model::config::Settings config = {};
@@ -148,7 +176,11 @@ struct DeleteRecords {
         .meaning = "the operator deletes the first records of a partition",
         .example = R"(delete_records = { partition = "orders-0", before = 40 })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     std::string partition;
     std::int64_t before = -1;  // The first offset to keep. -1 means the high watermark.
     static void keys(auto add) {

@@ -14,7 +14,11 @@ struct Crash {
         .meaning = "the process crashes; it is started again at the end",
         .example = "crash = \"leader(orders-0)\"",
         .area = FaultArea::kDeath,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the crash of {}",
+        .recovery = Recovery::kReconnect | Recovery::kNewLeader | Recovery::kFencing,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&Crash::target, as::Target>{"target", "the process to crash", kRequired});
@@ -30,7 +34,11 @@ struct PowerLoss {
             "started again at the end",
         .example = R"(power_loss = "brokers")",
         .area = FaultArea::kDeath,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the power loss of {}",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kOnlyInVirtualTime};
     Target target;
     static void keys(auto add) {
         add(Key<&PowerLoss::target, as::Target>{"target", "the node whose host loses power",
@@ -47,7 +55,11 @@ struct Wipe {
             "again at the end",
         .example = R"(wipe = "broker-1")",
         .area = FaultArea::kDeath,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the disk loss of {}",
+        .recovery = Recovery::kEndless,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&Wipe::target, as::Target>{"target", "the node whose disk is replaced", kRequired});
@@ -61,7 +73,11 @@ struct Pause {
         .meaning = "the process freezes while time goes on, as in a long garbage collection",
         .example = "pause = \"leader(orders-0)\"",
         .area = FaultArea::kPause,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the pause of {}",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&Pause::target, as::Target>{"target", "the process to pause", kRequired});
@@ -75,7 +91,11 @@ struct ShutDown {
         .meaning = "an orderly shutdown; the process is started again at the end",
         .example = R"(shut_down = "broker-1")",
         .area = FaultArea::kDeath,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the shutdown of {}",
+        .recovery = Recovery::kReconnect,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&ShutDown::target, as::Target>{"target", "the process to shut down", kRequired});
@@ -89,7 +109,11 @@ struct ExpireSession {
         .meaning = "ZooKeeper ends the session of a broker, which keeps running",
         .example = R"(expire_session = "controller")",
         .area = FaultArea::kPause,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kYes,
+        .on_kafka = on_kafka::kSupported};
     Target target;
     static void keys(auto add) {
         add(Key<&ExpireSession::target, as::Target>{"target", "the broker with that session",

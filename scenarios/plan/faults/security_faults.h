@@ -27,7 +27,11 @@ struct Grant : WithTable<AclPlan> {
         .meaning = "the operator creates ACLs, and deletes them at the end",
         .example = R"(grant = { user = "bob", allow = ["Read"], topic = "orders" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoLogins};
     bool operator==(const Grant&) const = default;
 };
 
@@ -37,7 +41,11 @@ struct Revoke : WithTable<AclPlan> {
         .meaning = "the operator deletes ACLs; those of `[security]` return at the end",
         .example = R"(revoke = { user = "alice", allow = ["Write"], topic = "orders" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoLogins};
     bool operator==(const Revoke&) const = default;
 };
 
@@ -47,7 +55,11 @@ struct SetQuota : WithTable<QuotaPlan> {
         .meaning = "the operator replaces a quota until the end; a missing rate is removed",
         .example = R"(set_quota = { user = "alice", producer_byte_rate = "10KB/s" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
     bool operator==(const SetQuota&) const = default;
 };
 
@@ -57,7 +69,11 @@ struct RotatePassword {
         .meaning = "the operator gives a user of SCRAM a new password",
         .example = R"(rotate_password = { user = "alice", learned_after = "5s" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoLogins};
     std::string user;
     sim::Duration learned_after = sim::Duration::zero();
     static void keys(auto add) {
@@ -75,7 +91,11 @@ struct RotateCertificate : WithTable<CertificatePlan> {
         .meaning = "a node or a user gets a new certificate for its new connections",
         .example = R"(rotate_certificate = { of = "broker-1", lifetime = "10s" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce};
+        .lasting = Lasting::kAtOnce,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoLogins};
     bool operator==(const RotateCertificate&) const = default;
 };
 
@@ -85,7 +105,11 @@ struct LogIn {
         .meaning = "a tool on the operator's host logs in, and describes a topic again and again",
         .example = R"(log_in = { user = "bob", broker = 1, topic = "orders" })",
         .area = FaultArea::kOperator,
-        .lasting = Lasting::kUntilEnd};
+        .lasting = Lasting::kUntilEnd,
+        .noun = kQuoted,
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kNoLogins};
     enum class Way : std::uint8_t { kOrdinary, kBareTokens, kForgedNonce, kAdministers };
     static constexpr std::array<std::string_view, 4> kWays{"ordinary", "bare_tokens",
                                                            "forged_nonce", "administers"};

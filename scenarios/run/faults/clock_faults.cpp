@@ -9,6 +9,9 @@ namespace assize::scenarios {
 
 namespace {
 
+constexpr FaultWords kClockJumpWords{"set the clock of $1 $2 $3", "clock jump",
+                                     "the clock of $1 jumps $2 by $3"};
+
 EffectResult make_effect(const fault::ClockJump& jump, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, jump.target));
     const World& world = tools.world;
@@ -16,11 +19,14 @@ EffectResult make_effect(const fault::ClockJump& jump, const FaultTools& tools) 
         world.host(name).jump_wall_clock(by);
     };
     return Effect{.targets = names,
-                  .what = described(FaultForm::kClockJump, in_words(names),
+                  .what = described(kClockJumpWords, in_words(names),
                                     jump.by < sim::Duration::zero() ? "back" : "forward",
                                     to_words(std::max(jump.by, -jump.by))),
                   .act = for_each_of(names, set)};
 }
+
+constexpr FaultWords kClockDriftWords{"let the clock of $1 drift by $2 ppm", "clock drift",
+                                      "the clock of $1 starts to drift by $2 ppm"};
 
 EffectResult make_effect(const fault::ClockDrift& drift, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, drift.target));
@@ -32,11 +38,10 @@ EffectResult make_effect(const fault::ClockDrift& drift, const FaultTools& tools
     const auto repair = [&world](const auto& name) {
         world.host(name).set_wall_drift(world.clock_of(name).wall_drift);
     };
-    return Effect{
-        .targets = names,
-        .what = described(FaultForm::kClockDrift, in_words(names), drift.parts_per_million),
-        .act = for_each_of(names, spoil),
-        .revert = for_each_of(names, repair)};
+    return Effect{.targets = names,
+                  .what = described(kClockDriftWords, in_words(names), drift.parts_per_million),
+                  .act = for_each_of(names, spoil),
+                  .revert = for_each_of(names, repair)};
 }
 
 }  // namespace

@@ -11,6 +11,9 @@
 
 namespace assize::scenarios {
 
+constexpr FaultWords kDelayWords{"delay $1 in $2 by $3", "slow thread",
+                                 "a fault delays $1 in $2 by $3"};
+
 EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools& tools) {
     const auto& delay = std::get<fault::Delay>(action);
     const World& world = tools.world;
@@ -27,7 +30,7 @@ EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools&
     rule->by = delay.by;
     rule->count = delay.count;
     Effect effect{.targets = names,
-                  .what = described(FaultForm::kDelay, info_of(delay.point).work, in_words(names),
+                  .what = described(kDelayWords, info_of(delay.point).work, in_words(names),
                                     to_words(delay.by))};
     if (delay.count)
         effect.what.arguments.back() +=

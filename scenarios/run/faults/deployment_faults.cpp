@@ -18,6 +18,9 @@ sim::Result<Names, std::string> resolve_nodes(const World& world, const Target& 
                         [&](const std::string& name) { return world.is_node(name); });
 }
 
+constexpr FaultWords kRescheduleWords{"reschedule $1", "new address",
+                                      "$1 shut(s) down and get(s) a new IP address"};
+
 EffectResult make_effect(const fault::Reschedule& move, const FaultTools& tools) {
     const auto names = TRY(resolve_nodes(tools.world, move.target));
     DownCounts& counts = tools.down_counts;
@@ -26,7 +29,7 @@ EffectResult make_effect(const fault::Reschedule& move, const FaultTools& tools)
         counts.move(name);
     };
     return Effect{.targets = names,
-                  .what = described(FaultForm::kReschedule, in_words(names)),
+                  .what = described(kRescheduleWords, in_words(names)),
                   .act = for_each_of(names, stop),
                   .revert = for_each_of(names, [&counts](auto& name) { counts.bring_up(name); })};
 }
@@ -113,6 +116,13 @@ void keep_rolling(const std::shared_ptr<Roll>& roll) {
     simulation.at(simulation.now() + roll->advance(), [roll] { keep_rolling(roll); });
 }
 
+constexpr FaultWords kUpgradeWords{
+    "roll $1 to Kafka $3 and wait $2", "upgrade",
+    "a rolling restart moves $1 to Kafka $3. After each restart, it waits $2"};
+constexpr FaultWords kRollingRestartWords{
+    "roll $1 and wait $2", "rolling restart",
+    "a rolling restart of $1 starts. After each restart, it waits $2"};
+
 EffectResult make_effect(const fault::RollingRestart& plan, const FaultTools& tools) {
     constexpr const char* kConditions[] = {"", "until the node is ready",
                                            "until no partition is under-replicated"};
@@ -125,8 +135,8 @@ EffectResult make_effect(const fault::RollingRestart& plan, const FaultTools& to
         wait += (wait.empty() ? "for " : ", and then for ") + to_words(plan.pause);
     return Effect{
         .targets = names,
-        .what = described(plan.release ? FaultForm::kUpgrade : FaultForm::kRollingRestart,
-                          in_words(names), wait, plan.release.value_or("")),
+        .what = described(plan.release ? kUpgradeWords : kRollingRestartWords, in_words(names),
+                          wait, plan.release.value_or("")),
         .act = [roll] { keep_rolling(roll); },
         .revert = [roll] { roll->end(); },
         .when_used_up = [roll](auto end) { roll->on_done = std::move(end); },
@@ -140,6 +150,9 @@ EffectResult make_effect(const fault::RollingRestart& plan, const FaultTools& to
             }};
 }
 
+constexpr FaultWords kRestartWithWords{"restart $1 with$2", "other id",
+                                       "the operator restarts $1 with$2(for)"};
+
 EffectResult make_effect(const fault::RestartWith& restart, const FaultTools& tools) {
     World& world = tools.world;
     const auto names = TRY(resolve_such(
@@ -147,7 +160,7 @@ EffectResult make_effect(const fault::RestartWith& restart, const FaultTools& to
             return world.is_node(name) && !sim::contains(world.zookeepers(), name);
         }));
     model::broker::StartIds ids{restart.cluster_id};
-    FaultDescription what = described(FaultForm::kRestartWith, in_words(names), "");
+    FaultDescription what = described(kRestartWithWords, in_words(names), "");
     if (restart.cluster_id) what.arguments.back() += " cluster.id=" + *restart.cluster_id;
     if (restart.node_id) {
         ids.node_id = model::BrokerId(*restart.node_id);
@@ -168,6 +181,10 @@ EffectResult make_effect(const fault::RestartWith& restart, const FaultTools& to
                   .revert = for_each_of(names, correct)};
 }
 
+constexpr FaultWords kReplaceClusterWords{
+    "delete the cluster of $1", "new cluster",
+    "$1 lose(s) all data on disk, and become(s) a new cluster"};
+
 EffectResult make_effect(const fault::ReplaceCluster& replace, const FaultTools& tools) {
     World& world = tools.world;
     DownCounts& counts = tools.down_counts;
@@ -177,12 +194,15 @@ EffectResult make_effect(const fault::ReplaceCluster& replace, const FaultTools&
     };
     return Effect{
         .targets = world.nodes(),
-        .what = described(FaultForm::kReplaceCluster, in_words(world.nodes())),
+        .what = described(kReplaceClusterWords, in_words(world.nodes())),
         .act = for_each_of(world.nodes(), remove),
         .revert = for_each_of(world.nodes(), [&counts](auto& name) { counts.bring_up(name); })};
 }
 
 }  // namespace
+
+constexpr FaultWords kMigrateWords{"migrate to the stage $1", "migration",
+                                   "the operator starts to move the cluster to the stage $1"};
 
 Effect effect_of_migration(const fault::Migrate& plan, const FaultTools& tools) {
     const fault::RollingRestart policy{.wait = fault::RollingRestart::Wait::kInSync,
@@ -200,14 +220,13 @@ Effect effect_of_migration(const fault::Migrate& plan, const FaultTools& tools) 
         end();
     };
     sim::Simulation& simulation = tools.world.simulation();
-    return {
-        .what = described(FaultForm::kMigrate, plan.kStageWords[static_cast<std::size_t>(plan.to)]),
-        .act = [&simulation,
-                roll] { simulation.at(simulation.now(), [roll] { keep_rolling(roll); }); },
-        .revert = [roll] { roll->end(); },
-        .when_used_up =
-            [roll, go_on](auto end) { roll->on_done = std::bind_front(go_on, std::move(end)); },
-        .left_undone = [error] { return *error; }};
+    return {.what = described(kMigrateWords, plan.kStageWords[static_cast<std::size_t>(plan.to)]),
+            .act = [&simulation,
+                    roll] { simulation.at(simulation.now(), [roll] { keep_rolling(roll); }); },
+            .revert = [roll] { roll->end(); },
+            .when_used_up =
+                [roll, go_on](auto end) { roll->on_done = std::bind_front(go_on, std::move(end)); },
+            .left_undone = [error] { return *error; }};
 }
 
 EffectResult effect_in_family(const fault::DeploymentFault& action, const FaultTools& tools) {

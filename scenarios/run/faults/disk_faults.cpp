@@ -51,23 +51,37 @@ Effect of_faults(const FaultTools& tools, Names targets, FaultDescription what,
         .hits = hits};
 }
 
+constexpr FaultWords kFailingDiskWords{"disk of $1: $2 of $3: $5", "disk fault",
+                                       "on the disk of $1, the $2 of $4 $5(for)"};
+constexpr FaultWords kRottingDiskWords{"disk of $1: $2 of $3: rots bit", "disk fault",
+                                       "the disk of $1 flips a bit in $4 during one $2"};
+constexpr FaultWords kLyingDiskWords{
+    "disk of $1: $2 of $3: lies", "disk fault",
+    "the disk of $1 confirms each $2 of $4 without storing the data(for)"};
+constexpr FaultWords kStuckDiskWords{"disk of $1: $2 of $3: stuck", "stuck disk",
+                                     "the disk of $1 hangs at each $2 of $4(for)"};
+constexpr FaultWords kMisdirectingDiskWords{
+    "disk of $1: $2 of $3: misdirects", "disk fault",
+    "the disk of $1 writes data of $4 to the wrong place(for)"};
+constexpr FaultWords kSlowDiskWords{"disk of $1: $2 of $3: slow by $5", "slow disk",
+                                    "the disk of $1 needs $5 longer for each $2 of $4(for)"};
+
 FaultDescription description_of(const sim::DiskFault& fault, const Names& hosts) {
     namespace effects = sim::disk_fault;
     std::string detail(sim::name_of(fault.effect));
     std::ranges::replace(detail, '_', ' ');
-    FaultForm form = FaultForm::kFailingDisk;
-    if (std::holds_alternative<effects::RotsBit>(fault.effect)) form = FaultForm::kRottingDisk;
-    if (std::holds_alternative<effects::Lies>(fault.effect)) form = FaultForm::kLyingDisk;
-    if (std::holds_alternative<effects::Stuck>(fault.effect)) form = FaultForm::kStuckDisk;
-    if (std::holds_alternative<effects::Misdirects>(fault.effect))
-        form = FaultForm::kMisdirectingDisk;
+    FaultWords words = kFailingDiskWords;
+    if (std::holds_alternative<effects::RotsBit>(fault.effect)) words = kRottingDiskWords;
+    if (std::holds_alternative<effects::Lies>(fault.effect)) words = kLyingDiskWords;
+    if (std::holds_alternative<effects::Stuck>(fault.effect)) words = kStuckDiskWords;
+    if (std::holds_alternative<effects::Misdirects>(fault.effect)) words = kMisdirectingDiskWords;
     if (const auto* slow = std::get_if<effects::Slow>(&fault.effect)) {
-        form = FaultForm::kSlowDisk;
+        words = kSlowDiskWords;
         detail = to_words(slow->by);
     }
     if (const auto* fails = std::get_if<effects::Fails>(&fault.effect))
         detail += fmt::format(" ({})", to_string(fails->error));
-    return described(form, in_words(hosts), to_string(fault.operation), fault.path,
+    return described(words, in_words(hosts), to_string(fault.operation), fault.path,
                      fault.path == "*" ? "any file" : "the files " + fault.path, detail);
 }
 
@@ -97,14 +111,20 @@ EffectResult make_effect(const fault::Disk& disk, const FaultTools& tools) {
     return of_faults(tools, names, description_of(disk.fault, names), {disk.fault});
 }
 
+constexpr FaultWords kFullDiskWords{"disk of $1 is full", "full disk",
+                                    "the disk of $1 is full(for)"};
+
 EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, full.target));
     const sim::disk_fault::Fails no_space{.error = sim::DiskError::kNoSpace};
     return of_faults(
-        tools, names, described(FaultForm::kFullDisk, in_words(names)),
+        tools, names, described(kFullDiskWords, in_words(names)),
         {{.path = "*", .operation = sim::DiskOperation::kWrite, .effect = no_space},
          {.path = "*", .operation = sim::DiskOperation::kCreateDirectory, .effect = no_space}});
 }
+
+constexpr FaultWords kRotLogWords{"flip a bit at the end of $1 on $2", "corrupt log",
+                                  "a bit flips at the end of $1 on $2"};
 
 EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
     const World& world = tools.world;
@@ -115,7 +135,7 @@ EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
         }
     }
     return Effect{.targets = names,
-                  .what = described(FaultForm::kRotLog, rot.partition, in_words(names)),
+                  .what = described(kRotLogWords, rot.partition, in_words(names)),
                   .act = [&world, names, partition = rot.partition] {
                       for (const std::string& name : names) {
                           const auto last = last_byte(world, name, partition);

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/events/trial.h"
 #include "model/events/trial_values.h"
 #include "model/types.h"
 #include "scenarios/run/faults/triggers/down_counts.h"
@@ -31,11 +32,21 @@ struct FaultTools {
     bool sees_nodes = true;
 };
 
-using model::FaultForm;
+/// The words for a fault. In the templates, $1, $2 and so on are the arguments of described().
+struct FaultWords {
+    consteval FaultWords(const char* for_log, const char* for_picture, const char* for_story)
+        : line(for_log), label(for_picture), sentence(for_story) {}
+
+    std::string_view line;   // The template for the event log.
+    std::string_view label;  // The name of the fault's lane in a picture.
+    /// The template for "What happened". In a verb such as "lose(s)", the ending is kept only if
+    /// the fault has a single target. "(for)" is replaced by the fault's duration.
+    std::string_view sentence;
+};
 
 /// The data from which reports describe a fault.
 struct FaultDescription {
-    FaultForm form;
+    FaultWords words;
     std::vector<std::string> arguments;
 
     /// Returns the description for the event log, such as "crash broker-1".
@@ -43,8 +54,8 @@ struct FaultDescription {
 };
 
 template <class... Arguments>
-FaultDescription described(FaultForm form, const Arguments&... arguments) {
-    return {form, {fmt::format("{}", arguments)...}};
+FaultDescription described(const FaultWords& words, const Arguments&... arguments) {
+    return {words, {fmt::format("{}", arguments)...}};
 }
 
 /// A fault whose targets have been resolved, and which is ready to start.
@@ -79,6 +90,9 @@ struct Effect {
     std::function<std::string()> left_undone = {};
     Names keys = {};  // The Kafka settings that the fault changes.
 };
+
+/// Returns the event for the start of the fault that has this index in the plan.
+model::FaultBegan start_event_of(std::int64_t fault, const FaultKind& kind, const Effect& effect);
 
 /// Returns a function that calls `apply` with each of the names. The result is suitable for
 /// Effect::act or Effect::revert.

@@ -42,6 +42,10 @@ void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetRead
     }
 }
 
+constexpr FaultWords kSlowProcessingWords{
+    "slow $1 down by $2 per record", "slow consumer",
+    "$1 slow(s) down(for), and need(s) $2 longer for each record"};
+
 EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& tools) {
     const auto names = TRY(resolve_such(tools.world, slow.target, "processes no records of a group",
                                         [&](const std::string& name) {
@@ -52,10 +56,13 @@ EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& to
         for (const std::string& name : names) world.user_of(name)->slow_down(by);
     };
     return Effect{.targets = names,
-                  .what = described(FaultForm::kSlowProcessing, in_words(names), to_words(slow.by)),
+                  .what = described(kSlowProcessingWords, in_words(names), to_words(slow.by)),
                   .act = [slow_down, by = slow.by] { slow_down(by); },
                   .revert = [slow_down, by = slow.by] { slow_down(-by); }};
 }
+
+constexpr FaultWords kReadOffsetsWords{"read the offsets of $1 every $2", "operator",
+                                       "a monitoring tool reads the offsets of group $1 every $2"};
 
 EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
     const auto stable = read.require_stable ? model::client::StableOffsets::kYes
@@ -71,7 +78,7 @@ EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools
             fiber.sleep(read.every);
         }
     };
-    return Effect{.what = described(FaultForm::kReadOffsets, read.group, to_words(read.every)),
+    return Effect{.what = described(kReadOffsetsWords, read.group, to_words(read.every)),
                   .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
                   .revert = [reader] { reader->stopped = true; },
                   .hits = [reader] { return reader->responses; }};
@@ -138,6 +145,9 @@ model::client::AdminResult<void> reset_offsets(sim::Fiber& fiber, model::client:
     return {};
 }
 
+constexpr FaultWords kResetOffsetsWords{"reset the offsets of $1 $2", "operator",
+                                        "the operator asks to reset the offsets of group $1 $2"};
+
 EffectResult make_effect(const fault::ResetOffsets& reset, const FaultTools&) {
     const std::string how =
         reset.to
@@ -145,11 +155,14 @@ EffectResult make_effect(const fault::ResetOffsets& reset, const FaultTools&) {
         : reset.offset   ? fmt::format("to {}", *reset.offset)
         : reset.shift_by ? fmt::format("by {:+}", *reset.shift_by)
                          : fmt::format("to {} ago", to_words(*reset.by_duration));
-    return Effect{.what = described(FaultForm::kResetOffsets, reset.group, how),
+    return Effect{.what = described(kResetOffsetsWords, reset.group, how),
                   .ask = [reset](sim::Fiber& fiber, model::client::Admin& admin) {
                       return response_of(reset_offsets(fiber, admin, reset));
                   }};
 }
+
+constexpr FaultWords kPoisonWords{"poison $1 of $2 for $3", "poison record",
+                                  "$1 of $2 is one that group $3 can never process"};
 
 EffectResult make_effect(const fault::Poison& poison, const FaultTools& tools) {
     World& world = tools.world;
@@ -167,7 +180,7 @@ EffectResult make_effect(const fault::Poison& poison, const FaultTools& tools) {
     const auto record = std::make_shared<PoisonRecord>(PoisonRecord{poison, crash});
     const std::string which =
         poison.offset ? fmt::format("the record at offset {}", *poison.offset) : "the next record";
-    return Effect{.what = described(FaultForm::kPoison, which, poison.partition, poison.group),
+    return Effect{.what = described(kPoisonWords, which, poison.partition, poison.group),
                   .act = [&world, record] { world.poison_records().push_back(record); },
                   .hits = [record] { return record->failures; }};
 }

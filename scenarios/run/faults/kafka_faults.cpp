@@ -24,6 +24,9 @@ Effect required_operation(FaultDescription what,
                   .left_undone = [error] { return *error; }};
 }
 
+constexpr FaultWords kChangeQuorumWords{"change the voters: $1", "operator",
+                                        "the operator changes the controller quorum, to $1"};
+
 EffectResult make_effect(const fault::ChangeQuorum& change, const FaultTools& tools) {
     const World& world = tools.world;
     std::string what;
@@ -41,7 +44,7 @@ EffectResult make_effect(const fault::ChangeQuorum& change, const FaultTools& to
     const Names removed = TRY(controllers("remove", change.remove));
     const Names added = TRY(controllers("add", change.add));
     KafkaOperations* kafka = world.cluster().operations();
-    return required_operation(described(FaultForm::kChangeQuorum, what),
+    return required_operation(described(kChangeQuorumWords, what),
                               [=](sim::Fiber& fiber) -> KafkaOperations::Outcome {
                                   // Adding first keeps the quorum's margin, but a node cannot be a
                                   // voter with two disks.
@@ -56,14 +59,20 @@ EffectResult make_effect(const fault::ChangeQuorum& change, const FaultTools& to
                               });
 }
 
+constexpr FaultWords kSetFeatureWords{"set the feature $1 to $2", "operator",
+                                      "the operator sets the feature $1 to $2"};
+
 EffectResult make_effect(const fault::SetFeature& feature, const FaultTools& tools) {
     const std::string level = feature.level ? std::to_string(*feature.level) : "its highest level";
     return required_operation(
-        described(FaultForm::kSetFeature, feature.name, level),
+        described(kSetFeatureWords, feature.name, level),
         [feature, kafka = tools.world.cluster().operations()](sim::Fiber& fiber) {
             return kafka->set_feature(fiber, feature);
         });
 }
+
+constexpr FaultWords kRemoteStoreWords{"remote store for $1: $2", "remote store",
+                                       "the remote store $2 when $1 use(s) it. This lasts(for)"};
 
 EffectResult make_effect(const fault::RemoteStore& store, const FaultTools& tools) {
     const auto names = TRY(resolve_brokers(tools.world, store.target));
@@ -71,7 +80,7 @@ EffectResult make_effect(const fault::RemoteStore& store, const FaultTools& tool
     const char* how =
         store.by ? "is slow" : store.kEffectWords[static_cast<std::size_t>(store.effect)];
     return Effect{.targets = names,
-                  .what = described(FaultForm::kRemoteStore, in_words(names), how),
+                  .what = described(kRemoteStoreWords, in_words(names), how),
                   .act =
                       [=, kafka = tools.world.cluster().operations()] {
                           *end = kafka->impair_store(names, store);

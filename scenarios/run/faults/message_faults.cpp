@@ -334,6 +334,11 @@ std::string which(const fault::Message& message) {
     return fmt::format("numbers {} to {} of the next", nth, nth + count - 1);
 }
 
+constexpr FaultWords kInjectedResponseWords{"$1 $2", "injected error", "a fault will $1 $2"};
+constexpr FaultWords kSomeMessagesWords{"$1 $2", "network fault", "the network will $1 $2"};
+constexpr FaultWords kEachMessageWords{"$1 $2", "network fault",
+                                       "the network starts to $1 $2. This lasts(for)"};
+
 FaultDescription description_of(const fault::Message& message, const Names& from, const Names& to) {
     std::string what = fmt::format("{} {} {}", which(message), message.api,
                                    message.side == Side::kRequest ? "request" : "response");
@@ -348,10 +353,10 @@ FaultDescription description_of(const fault::Message& message, const Names& from
     if (message.by != sim::Duration::zero()) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
     if (message.chance) what += ", with a chance of " + to_words(*message.chance);
-    const FaultForm form = message.is_in_broker()         ? FaultForm::kInjectedResponse
-                           : message.nth || message.count ? FaultForm::kSomeMessages
-                                                          : FaultForm::kEachMessage;
-    return described(form, verb_of(message), what);
+    const FaultWords words = message.is_in_broker()         ? kInjectedResponseWords
+                             : message.nth || message.count ? kSomeMessagesWords
+                                                            : kEachMessageWords;
+    return described(words, verb_of(message), what);
 }
 
 sim::Result<Names, std::string> anybody_or(const World& world, const std::vector<Target>& targets) {

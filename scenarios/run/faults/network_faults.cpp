@@ -92,14 +92,25 @@ Effect rule_between(const World& world, const Sides& sides, FaultDescription wha
     return effect;
 }
 
+constexpr FaultWords kOneWayCutWords{"cut {$1} -> {$2}", "network partition",
+                                     "the network drops all traffic from $1 to $2(for)"};
+constexpr FaultWords kCutWords{"cut {$1} | {$2}", "network partition",
+                               "a network partition separates $1 from $2(for)"};
+
 EffectResult make_effect(const fault::Cut& cut, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, cut.from, cut.to));
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
     return rule_between<sim::Cut>(tools.world, sides,
-                                  described(cut.one_way ? FaultForm::kOneWayCut : FaultForm::kCut,
+                                  described(cut.one_way ? kOneWayCutWords : kCutWords,
                                             in_words(sides.from), in_words(sides.to)),
                                   ways);
 }
+
+constexpr FaultWords kPartitionWords{"partition {$1} | {$2}", "network partition",
+                                     "a network partition separates $1 from $2(for)"};
+constexpr FaultWords kSplitWords{
+    "partition {$1} | {$2}$3", "network partition",
+    "the network splits into three or more parts(for). One part has $1, and another has $2"};
 
 EffectResult make_effect(const fault::Partition& partition, const FaultTools& tools) {
     Names all;
@@ -116,22 +127,26 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
         groups.push_back(tools.world.hosts(members));
     }
     Effect effect = of_rules(tools.world, all,
-                             described(further.empty() ? FaultForm::kPartition : FaultForm::kSplit,
+                             described(further.empty() ? kPartitionWords : kSplitWords,
                                        in_words(sides.at(0)), in_words(sides.at(1)), further),
                              one_rule<sim::Partition>(groups));
-    for (std::size_t i = 2; i < sides.size(); ++i)
-        effect.what.arguments.push_back(in_words(sides[i]));
     effect.sides = std::move(sides);
     return effect;
 }
+
+constexpr FaultWords kRingWords{"ring $1", "network partition",
+                                "each of $1 can reach only its neighbours in a ring(for)"};
 
 EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
     const auto names = TRY(resolve_all(tools.world, ring.nodes));
     std::vector<sim::HostId> circle;
     for (const std::string& name : names) circle.push_back(tools.world.host_id(name));
-    return of_rules(tools.world, names, described(FaultForm::kRing, in_words(names)),
+    return of_rules(tools.world, names, described(kRingWords, in_words(names)),
                     one_rule<sim::Ring>(circle));
 }
+
+constexpr FaultWords kSlowLinkWords{"slow {$1} -> {$2}$3", "slow network",
+                                    "the network slows the traffic from $1 to $2$3(for)"};
 
 EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, slow.from, slow.to));
@@ -144,33 +159,41 @@ EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
                                  .bandwidth_divisor = slow.bandwidth_divisor};
     return rule_between<sim::SlowLink>(
         tools.world, sides,
-        described(FaultForm::kSlowLink, in_words(sides.from), in_words(sides.to), how), slowdown);
+        described(kSlowLinkWords, in_words(sides.from), in_words(sides.to), how), slowdown);
 }
+
+constexpr FaultWords kStallWords{"stall {$1} -> {$2}", "stalled network",
+                                 "the network holds all traffic from $1 to $2(for)"};
 
 EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, stall.from, stall.to));
     return rule_between<sim::Stall>(
-        tools.world, sides, described(FaultForm::kStall, in_words(sides.from), in_words(sides.to)));
+        tools.world, sides, described(kStallWords, in_words(sides.from), in_words(sides.to)));
 }
+
+constexpr FaultWords kRefuseWords{"refuse to connect to $1", "refused connections",
+                                  "connections to $1 are refused(for)"};
 
 EffectResult make_effect(const fault::Refuse& reject, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, reject.target));
     const World& world = tools.world;
-    return of_rules(tools.world, names, described(FaultForm::kRefuse, in_words(names)),
-                    [&world, names] {
-                        std::vector<std::unique_ptr<sim::Rule>> rules;
-                        for (const std::string& name : names) {
-                            rules.push_back(std::make_unique<sim::Refusal>(world.host(name).id()));
-                        }
-                        return rules;
-                    });
+    return of_rules(tools.world, names, described(kRefuseWords, in_words(names)), [&world, names] {
+        std::vector<std::unique_ptr<sim::Rule>> rules;
+        for (const std::string& name : names) {
+            rules.push_back(std::make_unique<sim::Refusal>(world.host(name).id()));
+        }
+        return rules;
+    });
 }
+
+constexpr FaultWords kResetWords{"reset connections {$1} - {$2}", "connection reset",
+                                 "the connections of $1 to $2 are reset"};
 
 EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, reset.from, reset.to));
     const World& world = tools.world;
     return Effect{.targets = sides.both(),
-                  .what = described(FaultForm::kReset, in_words(sides.from), in_words(sides.to)),
+                  .what = described(kResetWords, in_words(sides.from), in_words(sides.to)),
                   .act =
                       [&world, sides] {
                           world.simulation().network().reset_connections(world.hosts(sides.from),
@@ -179,15 +202,21 @@ EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
                   .sides = {sides.from, sides.to}};
 }
 
+constexpr FaultWords kCorruptWords{"corrupt {$1} -> {$2}, $3 of the frames", "corrupt traffic",
+                                   "the network corrupts $3 of the messages from $1 to $2(for)"};
+
 EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, corrupt.from, corrupt.to));
     const auto chance =
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
     return rule_between<sim::Corruption>(
         tools.world, sides,
-        described(FaultForm::kCorrupt, in_words(sides.from), in_words(sides.to), to_words(chance)),
+        described(kCorruptWords, in_words(sides.from), in_words(sides.to), to_words(chance)),
         chance);
 }
+
+constexpr FaultWords kDnsWords{"lookups of {$1} by {$2} $3", "DNS fault",
+                               "the DNS lookups of $2 $3(for)"};
 
 EffectResult make_effect(const fault::Dns& dns, const FaultTools& tools) {
     using enum fault::Dns::Effect;
@@ -202,18 +231,21 @@ EffectResult make_effect(const fault::Dns& dns, const FaultTools& tools) {
     const std::string how = dns.by        ? "take " + to_words(*dns.by)
                             : fault.fails ? "fail"
                                           : "return outdated addresses";
-    Effect effect =
-        of_rules(world, sides.from,
-                 described(FaultForm::kDns, in_words(sides.to), in_words(sides.from), how),
-                 one_rule<sim::BadLookups>(world.hosts(sides.from), world.hosts(sides.to), fault));
+    Effect effect = of_rules(
+        world, sides.from, described(kDnsWords, in_words(sides.to), in_words(sides.from), how),
+        one_rule<sim::BadLookups>(world.hosts(sides.from), world.hosts(sides.to), fault));
     effect.sides = {sides.from, sides.to};
     return effect;
 }
 
+constexpr FaultWords kIdleTimeoutWords{
+    "forget connections {$1} - {$2} after $3", "idle timeout",
+    "the network starts to forget connections between $1 and $2 that are idle for $3"};
+
 EffectResult make_effect(const fault::IdleTimeout& idle, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, idle.from, idle.to));
     return rule_between<sim::IdleTimeout>(tools.world, sides,
-                                          described(FaultForm::kIdleTimeout, in_words(sides.from),
+                                          described(kIdleTimeoutWords, in_words(sides.from),
                                                     in_words(sides.to), to_words(idle.after)),
                                           idle.after);
 }

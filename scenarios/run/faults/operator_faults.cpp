@@ -63,12 +63,15 @@ auto altering(ConfigTarget resource, std::string name, Wishes wishes) {
     };
 }
 
+constexpr FaultWords kReassignWords{"move $1 to {$2}", "operator",
+                                    "the operator reassigns $1 to the brokers $2"};
+
 EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tools) {
     const auto partition = TRY(partition_named(reassign.partition));
     std::vector<model::BrokerId> replicas;
     for (const std::int32_t id : reassign.replicas) replicas.push_back(model::BrokerId(id));
     return Effect{
-        .what = described(FaultForm::kReassign, reassign.partition,
+        .what = described(kReassignWords, reassign.partition,
                           fmt::to_string(fmt::join(reassign.replicas, " "))),
         .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
             const auto alone = by.moves().lock(fiber);
@@ -76,28 +79,39 @@ EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tool
         }};
 }
 
+constexpr FaultWords kUncleanElectionWords{"elect any leader of $1", "operator",
+                                           "the operator requests an unclean election for $1"};
+constexpr FaultWords kPreferredElectionWords{
+    "elect the preferred leader of $1", "operator",
+    "the operator requests the election of the preferred leader of $1"};
+
 EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
     const auto partition = TRY(partition_named(elect.partition));
     const auto kind = elect.unclean ? model::client::RequestedElection::kUnclean
                                     : model::client::RequestedElection::kPreferred;
-    return Effect{.what = described(
-                      elect.unclean ? FaultForm::kUncleanElection : FaultForm::kPreferredElection,
-                      elect.partition),
+    return Effect{.what = described(elect.unclean ? kUncleanElectionWords : kPreferredElectionWords,
+                                    elect.partition),
                   .ask = [partition, kind](sim::Fiber& fiber, Admin& admin) {
                       return response_of(admin.elect_leader(fiber, partition, kind));
                   }};
 }
 
+constexpr FaultWords kCreateTopicWords{"create topic $1 with $2 partitions", "operator",
+                                       "the operator creates topic $1"};
+
 EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
     const TopicPlan& topic = create.topic;
-    return Effect{.what = described(FaultForm::kCreateTopic, topic.name, topic.partitions),
+    return Effect{.what = described(kCreateTopicWords, topic.name, topic.partitions),
                   .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
                       return response_of(admin.create_topic(fiber, topic));
                   }};
 }
 
+constexpr FaultWords kDeleteTopicWords{"delete topic $1", "operator",
+                                       "the operator deletes topic $1"};
+
 EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
-    return Effect{.what = described(FaultForm::kDeleteTopic, del.topic),
+    return Effect{.what = described(kDeleteTopicWords, del.topic),
                   .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
                       return response_of(admin.delete_topic(fiber, topic));
                   }};
@@ -129,8 +143,11 @@ Effect::Response add_partitions_in_znode(sim::Fiber& fiber,
     return {};
 }
 
+constexpr FaultWords kAddPartitionsWords{"extend $1 to $2 partitions$3", "operator",
+                                         "the operator extends $1 to $2 partitions$3"};
+
 EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tools) {
-    return Effect{.what = described(FaultForm::kAddPartitions, add.topic, add.count,
+    return Effect{.what = described(kAddPartitionsWords, add.topic, add.count,
                                     add.zookeeper ? " in its znode" : ""),
                   .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
                       if (!add.zookeeper) {
@@ -144,8 +161,10 @@ EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tool
                   }};
 }
 
+constexpr FaultWords kAlterWords{"alter $1:$2", "operator", "the operator sets$2 on $1"};
+
 EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools) {
-    FaultDescription what = described(FaultForm::kAlter, alter.topic, "");
+    FaultDescription what = described(kAlterWords, alter.topic, "");
     for (const auto& [key, value] : alter.config)
         what.arguments.back() += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
@@ -168,7 +187,7 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
 EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
     const std::string name = alter.broker ? std::to_string(*alter.broker) : "";
     FaultDescription what =
-        described(FaultForm::kAlter, alter.broker ? "broker " + name : "all brokers", "");
+        described(kAlterWords, alter.broker ? "broker " + name : "all brokers", "");
     Wishes unset;
     for (const auto& [key, value] : alter.config) {
         what.arguments.back() += fmt::format(" {}={}", key, value);
@@ -181,12 +200,17 @@ EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
                   .keys = sim::keys_of(alter.config)};
 }
 
+constexpr FaultWords kDeleteRecordsWords{"delete $1 below $2", "operator",
+                                         "the operator deletes the records of $1 below offset $2"};
+constexpr FaultWords kDeleteAllRecordsWords{"delete all of $1", "operator",
+                                            "the operator deletes all records of $1"};
+
 EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
     const auto partition = TRY(partition_named(del.partition));
     std::optional<model::Offset> before;
     if (del.before >= 0) before = model::Offset(del.before);
-    return Effect{.what = before ? described(FaultForm::kDeleteRecords, del.partition, del.before)
-                                 : described(FaultForm::kDeleteAllRecords, del.partition),
+    return Effect{.what = before ? described(kDeleteRecordsWords, del.partition, del.before)
+                                 : described(kDeleteAllRecordsWords, del.partition),
                   .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
                       return response_of(admin.delete_records(fiber, partition, before));
                   }};

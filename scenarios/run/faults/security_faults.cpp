@@ -55,12 +55,18 @@ auto restoring_acls(const Plan& plan, const Bindings& changed) {
     return changing_acls(std::move(created), std::move(deleted));
 }
 
+constexpr FaultWords kGrantWords{"create the ACL: $1", "operator",
+                                 "the operator creates the ACL \"$1\""};
+
 EffectResult make_effect(const fault::Grant& grant, const FaultTools& tools) {
     const Bindings acls = bindings_of(tools.world.plan(), grant.table);
-    return Effect{.what = described(FaultForm::kGrant, acl_words(grant.table)),
+    return Effect{.what = described(kGrantWords, acl_words(grant.table)),
                   .ask = changing_acls(acls, {}),
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
 }
+
+constexpr FaultWords kRevokeWords{"delete the ACL: $1", "operator",
+                                  "the operator deletes the ACL \"$1\""};
 
 EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
     const Bindings acls = bindings_of(tools.world.plan(), revoke.table);
@@ -77,11 +83,16 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
         }
         return Effect::Response{};
     };
-    return Effect{.what = described(FaultForm::kRevoke, acl_words(revoke.table)),
+    return Effect{.what = described(kRevokeWords, acl_words(revoke.table)),
                   .hits = [hits] { return *hits; },
                   .ask = ask,
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
 }
+
+constexpr FaultWords kRemoveQuotaWords{"set the quota of $1: none", "operator",
+                                       "the operator removes the quota of $1"};
+constexpr FaultWords kSetQuotaWords{"set the quota of $1:$2", "operator",
+                                    "the operator sets the quota of $1 to$2"};
 
 EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
     const Plan& plan = tools.world.plan();
@@ -98,8 +109,7 @@ EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
     for (const auto& [key, rate] : quota.rates()) {
         if (rate) rates += fmt::format(" {}={}", key, *rate);
     }
-    const auto what =
-        described(rates.empty() ? FaultForm::kRemoveQuota : FaultForm::kSetQuota, owner, rates);
+    const auto what = described(rates.empty() ? kRemoveQuotaWords : kSetQuotaWords, owner, rates);
     const auto setting = [&plan](const QuotaPlan& wanted) {
         return [&plan, wanted](sim::Fiber& fiber, Admin& admin) {
             return response_of(set_quota(fiber, admin, plan, wanted));
@@ -107,6 +117,10 @@ EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
     };
     return Effect{.what = what, .ask = setting(quota), .ask_back = setting(at_start)};
 }
+
+constexpr FaultWords kRotatePasswordWords{
+    "change the password of $1; its clients learn it after $2", "operator",
+    "the operator changes the password of $1. Its clients get the new password after $2"};
 
 EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& tools) {
     const auto ask = [rotate, &world = tools.world, &by = tools.by_operator](sim::Fiber& fiber,
@@ -126,9 +140,12 @@ EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& 
         return Effect::Response{};
     };
     return Effect{
-        .what = described(FaultForm::kRotatePassword, rotate.user, to_words(rotate.learned_after)),
+        .what = described(kRotatePasswordWords, rotate.user, to_words(rotate.learned_after)),
         .ask = ask};
 }
+
+constexpr FaultWords kRotateCertificateWords{"give $1 a new certificate$2", "operator",
+                                             "the operator gives $1 a new certificate$2"};
 
 EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTools& tools) {
     const CertificatePlan& certificate = rotate.table;
@@ -136,7 +153,7 @@ EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTool
     if (certificate.issuer) detail += " from " + *certificate.issuer;
     for (const std::string& host : certificate.hosts) detail += " for " + host;
     if (certificate.lifetime) detail += " that expires after " + to_words(*certificate.lifetime);
-    return Effect{.what = described(FaultForm::kRotateCertificate, certificate.of, detail),
+    return Effect{.what = described(kRotateCertificateWords, certificate.of, detail),
                   .act = [certificate, &world = tools.world] {
                       world.logins().issue(certificate, world.simulation().now().since_origin());
                   }};
@@ -160,6 +177,9 @@ void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& logi
     for (const auto& acl : acls) (void)admin.create_acl(fiber, acl);
     (void)admin.delete_topic(fiber, login.topic);
 }
+
+constexpr FaultWords kLogInWords{"log in at $1 as $2 ($3) and describe $4", "operator",
+                                 "a client tries to log in at $1 as $2 ($3) and describe $4"};
 
 EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
     model::config::AdminConfig config;
@@ -185,7 +205,7 @@ EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
         }
     };
     return Effect{
-        .what = described(FaultForm::kLogIn, broker, login.user,
+        .what = described(kLogInWords, broker, login.user,
                           fault::LogIn::kWays[static_cast<std::size_t>(login.way)], login.topic),
         .act = [&by = tools.by_operator, ask] { by.begin(ask); },
         .revert = [stopped] { *stopped = true; }};

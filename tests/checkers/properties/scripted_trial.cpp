@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checkers/core/witness.h"
+#include "scenarios/plan/faults/process_faults.h"
 #include "sim/disk/events.h"
 #include "sim/network/events.h"
 
@@ -283,12 +284,17 @@ void ScriptedTrial::deliver(std::string_view consumer, std::int64_t offset, std:
 // --- The course of the trial.
 
 void ScriptedTrial::fault(std::string action, std::string targets) {
+    namespace plan = scenarios::fault;
+    constexpr scenarios::FaultKind kKinds[] = {plan::Crash::kKind, plan::ShutDown::kKind};
+    const auto* kind = sim::find_by(kKinds, action, &scenarios::FaultKind::name);
     world(FaultBegan{.fault = 0,
                      .action = action,
                      .targets = targets,
                      .what = action,
                      .area = model::FaultArea::kDeath,
-                     .lasting = model::Lasting::kUntilEnd});
+                     .lasting = model::Lasting::kUntilEnd,
+                     .noun = kind ? kind->noun : "",
+                     .recovery = kind ? kind->recovery : model::Recovery::kAllSteps});
 }
 void ScriptedTrial::phase(Phase phase) {
     world(PhaseBegan{.phase = phase});

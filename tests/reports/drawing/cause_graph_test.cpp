@@ -120,8 +120,7 @@ TEST(CauseGraph, links_a_partition_to_a_message_and_a_timeout_between_its_sides)
     WitnessedLog run;
     run.start_brokers();
     run.fault(0, "network", "broker-1 broker-2 broker-3");
-    run.field("form", "cut");
-    run.field("arguments", "broker-1\tbroker-2 broker-3");
+    run.field("sides", "broker-1\tbroker-2 broker-3");
     run.add("", "rule_installed");
     run.number("rule", 1);
     for (const int peer : {3, 1}) {  // broker-3 is on the same side.

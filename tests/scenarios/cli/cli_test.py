@@ -234,10 +234,6 @@ class List(unittest.TestCase):
         self.assertLessEqual({"durability.acked-survives", "delivery.exactly-once", "order.key",
                               "replication.log-matching", "liveness.sends-end"}, properties)
 
-    def test_faults_are_listed_with_how_to_write_them(self):
-        for fault in self.listed("faults"):
-            self.assertTrue(fault["example"].startswith(fault["name"] + " = "), fault)
-
     def test_faults_can_be_written_as_they_are_listed(self):
         with tempfile.TemporaryDirectory() as folder:
             for fault in self.listed("faults"):
@@ -247,16 +243,18 @@ class List(unittest.TestCase):
                 servers = 1 if fault["name"] == "expire_session" else 0
                 settings = {"rolling_restart": "phases.faults=60s",
                             "change_quorum": "cluster.controllers=4"}
-                answer = assize("run", scenario, "--out", folder, "--set",
+                answer = assize("run", scenario, "--out", folder, "--max-rerun-events=0", "--set",
                                 settings.get(fault["name"], f"cluster.zookeepers={servers}"))
                 if "real Kafka only" in fault["meaning"]:
                     self.assertRegex(answer.stderr, "Run: assize run .* --on kafka:4.4.0")
                     continue
                 fired = answer.returncode in (HELD, VIOLATED, UNDECIDED)
                 self.assertTrue(fired or "never fired" in answer.stderr, answer.stderr)
-                # Without its own row in kFaultSentences, a story quotes the raw description.
+                # The replay differs if a key of the fault is lost on its way through plan.toml.
+                again = assize("replay", Path(folder, "latest"))
+                self.assertEqual(again.returncode, answer.returncode, again.stderr)
                 story = answer.stdout.partition("What happened")[2].partition("\n\n")[0]
-                self.assertNotRegex(story, r"A fault starts:|\{|->", fault["name"])
+                self.assertNotRegex(story, r"A fault starts:|\{|->|\$", fault["name"])
 
     def test_the_bugs_that_can_be_planted_are_listed_with_what_is_wrong(self):
         listed = self.listed("variants")

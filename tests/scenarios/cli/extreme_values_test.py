@@ -14,6 +14,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import tomllib
 from pathlib import Path
 
 SAMPLE = 100
@@ -38,10 +39,10 @@ SCENARIO = {
     "consumer": [{"group": "g", "topics": ["a"]}],
 }
 BROKER = {"target": "broker-1"}
-LINK = {"from": "broker-1", "to": "broker-2"}
 EVENT = {"event": "batch_appended"}
 LATENCY = {"least": "1ms", "mean_excess": "1ms"}
 # Valid contents of the tables that have required keys, by name.
+# A fault without a row gets its example.
 TABLES = {
     "pipeline": {"name": "p", "from": ["a"], "to": "b"},
     "random_faults": {"kinds": ["crash"], "every": "300ms"},
@@ -51,12 +52,7 @@ TABLES = {
     "sync": LATENCY,
     "when": EVENT,
     "before": EVENT,
-    "slow_link": {**LINK, "by": "1ms"},
-    "corrupt": LINK,
     "message": {"api": "Produce", "fate": "delay", "by": "1ms"},
-    "clock_jump": BROKER,
-    "clock_drift": BROKER,
-    "delay": {**BROKER, "point": "request_queue", "by": "1ms"},
     "create_topic": {"name": "c", "replication_factor": 1},
     "add_partitions": {"topic": "a"},
     "alter_brokers": {"config": {"log.retention.ms": 1000}},
@@ -64,7 +60,6 @@ TABLES = {
     "slow_processing": {"target": "consumer-1"},
     "read_offsets": {"group": "g"},
     "dns": {"effect": "slow"},
-    "restart_with": BROKER,
     "reset_offsets": {"group": "g"},
     "poison": {"group": "g", "partition": "a-0", "policy": "skip"},
     "quota": {"user": "client"},
@@ -176,6 +171,11 @@ def run(program, scenario):
 def main():
     program, *pattern = [each for each in sys.argv[1:] if each != "--all"]
     schema = json.loads(subprocess.check_output([program, "list", "schema"]))
+    listed = json.loads(subprocess.check_output([program, "list", "faults", "--json"]))
+    for fault in listed["faults"]:
+        example = tomllib.loads(fault["example"].replace("orders", "a").replace("billing", "g"))
+        if isinstance(example[fault["name"]], dict) and fault["name"] != "disk":
+            TABLES.setdefault(*example.popitem())
     of_plans = json.loads(subprocess.check_output([program, "list", "schema", "--plan"]))
     keys = schema["properties"]["cluster"]["properties"]
     keys |= of_plans["properties"]["cluster"]["properties"] | keys  # Adds the hidden keys.

@@ -21,6 +21,13 @@ from recount import KINDS, Recount
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 RECREATED_TOPIC = Path(__file__).with_name("inputs") / "topic_made_again.toml"
+BEFORE_EXAMPLE = """
+topic = [{ name = "t" }]
+producer = [{ topic = "t", rate = 20 }]
+consumer = [{ group = "billing", topics = ["t"], config = { "auto.offset.reset" = "earliest" } }]
+[[fault]]
+at = "8s"
+"""
 
 
 class SecondOpinion(unittest.TestCase):
@@ -61,12 +68,16 @@ class SecondOpinion(unittest.TestCase):
     def test_many_scenarios(self):
         self.compare(seeds_of_long_check(4, 30))
 
-    def test_the_scenarios_have_each_kind_of_fault_of_the_model(self):
+    def test_the_faults_that_the_scenarios_lack_by_their_examples(self):
         listed = json.loads(subprocess.check_output([PROGRAM, "list", "faults", "--json"]))
-        kinds = {each["name"] for each in listed["faults"]
-                 if "real Kafka only" not in each["meaning"]}
-        scenarios = "".join(map(scenario_of, range(1000)))
-        self.assertEqual(kinds - set(re.findall(r"^\w+", scenarios, re.MULTILINE)), set())
+        drawn = set(re.findall(r"^\w+", "".join(map(scenario_of, range(1000))), re.MULTILINE))
+        drawn.remove("pause")  # This keeps the test from being empty.
+        for each in listed["faults"]:
+            if each["name"] in drawn or "real Kafka only" in each["meaning"]:
+                continue
+            example = each["example"].replace("orders", "t")
+            recount, verdict, headline = self.run_and_recount(BEFORE_EXAMPLE + example)
+            self.assertFalse(recount.disagreements(verdict, headline), example)
 
     def test_the_recount_rejects_an_excuse_for_skipped_records(self):
         recount, verdict, headline = self.run_and_recount(RECREATED_TOPIC.read_text())

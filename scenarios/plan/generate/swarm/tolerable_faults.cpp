@@ -86,13 +86,9 @@ const Target* target_that_loses_data(const FaultAction& action) {
 /// Returns how many replicas of a partition may lose their right to be elected through this fault.
 /// An unclean shutdown always has that effect. Without an ELR, so has any absence from the ISR.
 std::int32_t candidates_lost(FaultAction action, const Plan& plan) {
-    const model::FaultArea area = kind_of(action).area;
     const bool is_unclean =
         target_that_loses_data(action) || std::holds_alternative<fault::Crash>(action);
-    const bool is_absence = area == model::FaultArea::kDeath || area == model::FaultArea::kPause ||
-                            std::holds_alternative<fault::Cut>(action) ||
-                            std::holds_alternative<fault::Partition>(action) ||
-                            std::holds_alternative<fault::Stall>(action);
+    const bool is_absence = kind_of(action).silences == model::Silences::kYes;
     if (!is_unclean && (!is_absence || keeps_second_candidate(plan))) return 0;
     std::int32_t lost = 0;
     for (const Target* target : references_of(action).all_targets())

@@ -150,7 +150,8 @@ FaultAction message() {
     return message;
 }
 
-std::vector<FaultAction> all_actions() {
+/// A new fault needs no entry, because cli_test.py replays the example of each fault.
+std::vector<FaultAction> arbitrary_actions() {
     return {
         fault::Crash{target()},
         fault::PowerLoss{target()},
@@ -349,7 +350,8 @@ Plan plan() {
                       member("consumer-2"),
                       member("consumer-3")};
     plan.pipelines = {pipeline()};
-    for (FaultAction& action : all_actions()) plan.faults.push_back(fault_plan(std::move(action)));
+    for (FaultAction& action : arbitrary_actions())
+        plan.faults.push_back(fault_plan(std::move(action)));
     plan.phases = {.warm_up = duration(Duration::seconds(9)),
                    .faults = duration(Duration::seconds(9)),
                    .healing = {.within = duration(Duration::seconds(99))}};

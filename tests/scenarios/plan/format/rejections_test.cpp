@@ -1,3 +1,4 @@
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <string>
@@ -216,16 +217,9 @@ TEST(Rejections, are_numbers_that_are_too_large) {
 
 TEST(Rejections, are_contradictions_of_a_fault) {
     EXPECT_EQ(rejection(with("crash = \"leader(orders-0)\"", "note = \"nothing\"")),
-              "s.toml:18:1: the fault has no action; expected one of crash, power_loss, wipe, "
-              "pause, shut_down, expire_session, cut, partition, ring, slow_link, stall, refuse, "
-              "reset, corrupt, dns, idle_timeout, "
-              "message, disk, disk_full, rot_log, clock_jump, clock_drift, delay, reassign, "
-              "elect_leader, "
-              "create_topic, delete_topic, add_partitions, alter_topic, alter_brokers, "
-              "delete_records, slow_processing, read_offsets, reset_offsets, poison, grant, "
-              "revoke, set_quota, "
-              "rotate_password, rotate_certificate, log_in, reschedule, rolling_restart, "
-              "restart_with, replace_cluster, change_quorum, set_feature, remote_store, migrate\n");
+              fmt::format("s.toml:18:1: the fault has no action; expected one of {}\n",
+                          fmt::join(sim::collect<std::string_view>(fault_kinds(), &FaultKind::name),
+                                    ", ")));
     EXPECT_EQ(rejection(with("for = \"2s\"", "pause = \"broker-1\"")),
               "s.toml:21:9: a fault has one action, and this one already has 'crash'\n");
     EXPECT_EQ(rejection(with("at = \"1s\"", "at = \"1s\"\nwhen = { event = \"host_booted\" }")),

@@ -54,8 +54,8 @@ struct ReferenceCollector {
     auto& list(fault::as::TargetGroups) { return found.target_groups; }
     auto& list(fault::as::Broker) { return found.brokers; }
     auto& list(fault::as::Brokers) { return found.broker_lists; }
-    auto& list(fault::as::Topic) { return found.topics; }
-    auto& list(fault::as::Partition) { return found.partitions; }
+    auto& list(fault::as::TopicName) { return found.topics; }
+    auto& list(fault::as::PartitionName) { return found.partitions; }
     auto& list(fault::as::Group) { return found.groups; }
     auto& list(fault::as::TransactionalId) { return found.transactional_ids; }
 };

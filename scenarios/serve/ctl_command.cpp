@@ -156,7 +156,7 @@ ExitCode print_rejection(int status, const http::Json& error) {
 /// Some faults are admin requests, such as a reassignment. Waits until the cluster has responded to
 /// such a request, and returns the updated fault. If the wait times out, returns the fault in its
 /// current state. Does not wait if the cluster is paused, because a paused cluster never responds.
-http::Json fault_with_response(const http::Json& fault, http::Client& client) {
+http::Json fault_with_response(const http::Json& fault, http::ApiClient& client) {
     if (fault.at("awaits_answer") == false) return fault;
     const auto clock = client.send("GET", "/api/clock");
     if (!clock || http::Json::parse(clock->body).value("paused", true)) return fault;
@@ -167,7 +167,7 @@ http::Json fault_with_response(const http::Json& fault, http::Client& client) {
 }
 
 /// Prints a response. Throws an exception if the response does not have the route's format.
-ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::Client& client,
+ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::ApiClient& client,
                      const CommonOptions& common) {
     http::Json json = http::Json::parse(reply.body);
     const bool has_added =
@@ -209,7 +209,7 @@ ExitCode run_ctl(const CtlOptions& options, const CommonOptions& common) {
                            fmt::format("the URL is '{}'; expected http://HOST:PORT", url));
     }
     survive_closed_output();
-    http::Client client(url, token);
+    http::ApiClient client(url, token);
     const bool has_body = request->method == "POST";
     const auto reply = client.send(request->method, request->path,
                                    has_body ? reports::json_text(request->body) : "");

@@ -236,7 +236,7 @@ double speed_with_busy_producer() {
 }
 
 /// Returns the seconds until the reply, which must be a success with that text in it.
-double seconds_of_request(scenarios::http::Client& client, const std::string& method,
+double seconds_of_request(scenarios::http::ApiClient& client, const std::string& method,
                           const std::string& path, const std::string& body = "",
                           std::string_view expected = "") {
     const os::Stopwatch stopwatch;
@@ -248,7 +248,7 @@ double seconds_of_request(scenarios::http::Client& client, const std::string& me
 
 void add_steering(Figures& figures) {
     const ServeProcess cluster("");
-    scenarios::http::Client client(cluster.url, cluster.token);
+    scenarios::http::ApiClient client(cluster.url, cluster.token);
     figures["reset_ms"] =
         median_ms<11>([&] { return seconds_of_request(client, "POST", "/api/reset"); });
     // The reply says that the fault has begun, so its time is an upper bound.
@@ -271,7 +271,7 @@ Figures figures_of_fixture() {
 
 /// Makes the requests of the live page and of Prometheus each second, until the session ends.
 void watch_session(const std::string& url, const std::string& token) {
-    scenarios::http::Client client(url, token);
+    scenarios::http::ApiClient client(url, token);
     for (std::int64_t after = 0;; sleep(1)) {
         for (const char* path :
              {"/api/cluster", "/api/faults", "/api/verdict?recent=1", "/api/clock", "/metrics"}) {
@@ -294,7 +294,7 @@ double seconds_of_writing(Watchers watchers) {
     if (watchers == Watchers::kPageAndScrape) {
         threads.emplace_back(watch_session, cluster.url, cluster.token);
         threads.emplace_back([url = cluster.url, token = cluster.token] {
-            static_cast<void>(scenarios::http::Client(url, token).send("GET", "/api/events"));
+            static_cast<void>(scenarios::http::ApiClient(url, token).send("GET", "/api/events"));
         });
     }
     double seconds = 0;

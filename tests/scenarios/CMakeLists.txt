@@ -54,6 +54,7 @@ assize_script_test(operations SCRIPT run/experiments/operations_test.py LABEL cl
                    ARGUMENTS ${program}
                    SLOW "*.test_a_skipped_poison_*"
                         "*.test_a_slow_consumer_*"
+                        "*.test_each_incident_*"
                         "*.test_the_other_fixes_*")
 assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program}
                    SLOW "Limits.test_a_hunt_shrinks_*")

@@ -294,6 +294,17 @@ def check_hidden_names(found: list[Name]) -> Iterator[Finding]:
                       f"{first.path}:{first.line}; name it otherwise")
 
 
+def check_type_names(path: str, text: str, homes: dict[tuple[str, str], str]) -> Iterator[Finding]:
+    """`homes` has the header of each type so far, by its top-level folder and its name."""
+    definition = r"^(?:(?:enum class|class|struct) (\w+)(?: [^;{]*)? \{|using (\w+) =)"
+    for found in re.finditer(definition, text, re.MULTILINE):
+        name = found[1] or found[2]
+        home = homes.setdefault((path.split("/")[0], name), path)
+        if home != path:
+            yield Finding(path, text.count("\n", 0, found.start()) + 1,
+                          f"{home} also defines a type {name}; a public name has one meaning")
+
+
 def check_event_words(root: Path, sources: dict[str, CppSource]) -> Iterator[Finding]:
     vocabulary = Vocabulary([table for table in files_of(root, {".tsv"})
                              if not table.is_relative_to(root / "tests")])
@@ -376,12 +387,15 @@ def check_tree(root: Path) -> Iterator[Finding]:
     yield from check_readmes(root)
     names_found: list[Name] = []
     sources: dict[str, CppSource] = {}
+    homes: dict[tuple[str, str], str] = {}
     for file in code_files(root):
         path = file.relative_to(root).as_posix()
         text = file.read_text(encoding="utf-8")
         yield from check_text(path, text)
         if file.suffix == ".cpp" and path.startswith("tests/"):
             yield from check_is_built(root, file)
+        if file.suffix == ".h" and not path.startswith("tests/"):
+            yield from check_type_names(path, text, homes)
         if file.suffix in CPP and path.split("/")[0] in MAY_INCLUDE:
             source = sources[path] = CppSource(text)
             for check in (check_header, check_includes, check_rooms, check_layers, check_bans,

@@ -38,6 +38,12 @@ class Planted(unittest.TestCase):
     def assert_clean(self, path: str, text: str):
         self.assertEqual(findings({path: text}), [])
 
+    def test_a_public_type_name_has_one_meaning_in_a_top_level_folder(self):
+        first = {"model/a.h": HEADER + "namespace a {\nstruct Leader {};\n}\n"}
+        other = HEADER + "namespace b {\nclass Leader final {};\n}\n"
+        self.assertIn("model/b.h:3: model/a.h also", *findings(first | {"model/b.h": other}))
+        self.assertEqual(findings(first | {"sim/b.h": other}), [])
+
     def test_a_wall_clock_is_caught(self):
         for use in (
             "auto t = std::chrono::steady_clock::now();",

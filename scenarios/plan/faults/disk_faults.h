@@ -63,8 +63,8 @@ struct RotLog {
     std::string partition;  // For example "orders-0".
     static void keys(auto add) {
         add(Key<&RotLog::target, as::Target>{"target", "the broker with the replica", kRequired});
-        add(Key<&RotLog::partition, as::Partition>{"partition", "a partition such as orders-0",
-                                                   kRequired});
+        add(Key<&RotLog::partition, as::PartitionName>{"partition", "a partition such as orders-0",
+                                                       kRequired});
     }
     bool operator==(const RotLog&) const = default;
 };

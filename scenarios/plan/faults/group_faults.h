@@ -89,7 +89,7 @@ struct ResetOffsets {
             "shift_by", "the number to add to the committed offset"});
         add(Key<&ResetOffsets::by_duration, as::Duration<0>>{
             "by_duration", "selects the first record that is at most this old"});
-        add(Key<&ResetOffsets::partition, as::Partition>{
+        add(Key<&ResetOffsets::partition, as::PartitionName>{
             "partition",
             "a partition such as orders-0; default: all that have a committed offset"});
     }
@@ -123,8 +123,8 @@ struct Poison {
     std::optional<std::string> dead_letter_topic = std::nullopt;
     static void keys(auto add) {
         add(Key<&Poison::group, as::Group>{"group", "the group of a [[consumer]]", kRequired});
-        add(Key<&Poison::partition, as::Partition>{"partition", "a partition such as orders-0",
-                                                   kRequired});
+        add(Key<&Poison::partition, as::PartitionName>{"partition", "a partition such as orders-0",
+                                                       kRequired});
         add(Key<&Poison::policy, as::Word<model::PoisonPolicy, kPolicyWords>>{
             "policy",
             "\"crash\", \"retry\" (without a limit), \"skip\" or \"dead_letter\"; default: "
@@ -135,7 +135,7 @@ struct Poison {
             "retries", "the number of retries before the policy applies; default: 0"});
         add(Key<&Poison::backoff, as::Duration<10'000'000, kHour>>{
             "backoff", "the time before a retry or a restart; default: 1s"});
-        add(Key<&Poison::dead_letter_topic, as::Topic>{
+        add(Key<&Poison::dead_letter_topic, as::TopicName>{
             "dead_letter_topic", "the [[topic]] for the policy \"dead_letter\""});
     }
     KeyErrors errors() const {

@@ -97,8 +97,8 @@ struct Targets {};
 struct TargetGroups {};  // At least two lists of targets.
 struct Broker {};        // A broker id.
 struct Brokers {};       // At least one broker id.
-struct Topic {};
-struct Partition {};  // For example "orders-0".
+struct TopicName {};
+struct PartitionName {};  // For example "orders-0".
 struct Group {};
 struct TransactionalId {};
 

@@ -78,8 +78,8 @@ struct Message {
         add(Key<&Message::from, as::Targets>{"from", "the sender; default: any"});
         add(Key<&Message::to, as::Targets>{"to", "the receiver; default: any"});
         add(Key<&Message::client_id, as::Text>{"client_id", "only messages of this client.id"});
-        add(Key<&Message::topic, as::Topic>{"topic", "only requests that name this topic"});
-        add(Key<&Message::partition, as::Partition>{
+        add(Key<&Message::topic, as::TopicName>{"topic", "only requests that name this topic"});
+        add(Key<&Message::partition, as::PartitionName>{
             "partition", "only requests that name this partition, such as orders-0"});
         add(Key<&Message::group, as::Group>{"group", "only requests that name this group"});
         add(Key<&Message::transactional_id, as::TransactionalId>{

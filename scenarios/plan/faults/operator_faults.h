@@ -28,8 +28,8 @@ struct Reassign {
     std::string partition;
     std::vector<std::int32_t> replicas;
     static void keys(auto add) {
-        add(Key<&Reassign::partition, as::Partition>{"partition", "a partition such as orders-0",
-                                                     kRequired});
+        add(Key<&Reassign::partition, as::PartitionName>{
+            "partition", "a partition such as orders-0", kRequired});
         add(Key<&Reassign::replicas, as::Brokers>{
             "replicas", "the ids of the new brokers, the preferred leader first", kRequired});
     }
@@ -57,8 +57,8 @@ struct ElectLeader {
     std::string partition;
     bool unclean = false;
     static void keys(auto add) {
-        add(Key<&ElectLeader::partition, as::Partition>{"partition", "a partition such as orders-0",
-                                                        kRequired});
+        add(Key<&ElectLeader::partition, as::PartitionName>{
+            "partition", "a partition such as orders-0", kRequired});
         add(Key<&ElectLeader::unclean, as::Flag>{
             "unclean",
             "allows leaders outside of the ISR, which can lose records; default: false"});
@@ -94,7 +94,7 @@ struct DeleteTopic {
                                      .on_kafka = on_kafka::kSupported};
     std::string topic;
     static void keys(auto add) {
-        add(Key<&DeleteTopic::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&DeleteTopic::topic, as::TopicName>{"topic", "the topic", kRequired});
     }
     bool operator==(const DeleteTopic&) const = default;
 };
@@ -114,7 +114,7 @@ struct AddPartitions {
     std::int32_t count = 1;
     bool zookeeper = false;
     static void keys(auto add) {
-        add(Key<&AddPartitions::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&AddPartitions::topic, as::TopicName>{"topic", "the topic", kRequired});
         add(Key<&AddPartitions::count, as::PartitionCount>{"count", "the new number of partitions",
                                                            kRequired});
         add(Key<&AddPartitions::zookeeper, as::Flag>{
@@ -139,7 +139,7 @@ struct AlterTopic {
     std::string topic;
     model::config::Settings config;
     static void keys(auto add) {
-        add(Key<&AlterTopic::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&AlterTopic::topic, as::TopicName>{"topic", "the topic", kRequired});
         add(Key<&AlterTopic::config, as::Settings<model::config::TopicConfig>>{
             "config", "Kafka's keys", kRequired});
     }
@@ -184,7 +184,7 @@ struct DeleteRecords {
     std::string partition;
     std::int64_t before = -1;  // The first offset to keep. -1 means the high watermark.
     static void keys(auto add) {
-        add(Key<&DeleteRecords::partition, as::Partition>{
+        add(Key<&DeleteRecords::partition, as::PartitionName>{
             "partition", "a partition such as orders-0", kRequired});
         add(Key<&DeleteRecords::before, as::Number<std::int64_t, -1>>{
             "before", "the first offset to keep; default: -1, the high watermark"});

@@ -120,7 +120,7 @@ struct LogIn {
     static void keys(auto add) {
         add(Key<&LogIn::user, as::User>{"user", "the user", kRequired});
         add(Key<&LogIn::broker, as::Broker>{"broker", "the id of the broker", kRequired});
-        add(Key<&LogIn::topic, as::Topic>{"topic", "the topic", kRequired});
+        add(Key<&LogIn::topic, as::TopicName>{"topic", "the topic", kRequired});
         add(Key<&LogIn::way, as::Word<Way, kWays>>{
             "way",
             "bare_tokens: SASL as before Kafka 1.0; forged_nonce: SCRAM with another nonce in its "

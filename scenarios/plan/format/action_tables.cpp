@@ -37,8 +37,8 @@ struct KeyCodecs {
     static ListCodec<TargetsCodec, 2> of(fault::as::TargetGroups) { return {}; }
     static BrokerCodec of(fault::as::Broker) { return {}; }
     static ListCodec<BrokerCodec, 1> of(fault::as::Brokers) { return {}; }
-    static TopicCodec of(fault::as::Topic) { return {}; }
-    static PartitionCodec of(fault::as::Partition) { return {}; }
+    static TopicCodec of(fault::as::TopicName) { return {}; }
+    static PartitionCodec of(fault::as::PartitionName) { return {}; }
     static GroupCodec of(fault::as::Group) { return {}; }
     static UsedTransactionalIdCodec of(fault::as::TransactionalId) { return {}; }
     static FlagCodec of(fault::as::Flag) { return {}; }

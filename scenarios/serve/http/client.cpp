@@ -4,7 +4,7 @@
 
 namespace assize::scenarios::http {
 
-Client::Client(const std::string& url, const std::string& token)
+ApiClient::ApiClient(const std::string& url, const std::string& token)
     : client_(std::make_unique<httplib::Client>(url)) {
     constexpr time_t kConnectSeconds = 10;
     constexpr time_t kWeekSeconds = 7 * 24 * 3600;
@@ -15,10 +15,10 @@ Client::Client(const std::string& url, const std::string& token)
     client_->set_tcp_nodelay(true);
 }
 
-Client::~Client() = default;
+ApiClient::~ApiClient() = default;
 
-sim::Result<Reply, std::string> Client::send(const std::string& method, const std::string& path,
-                                             const std::string& body) {
+sim::Result<Reply, std::string> ApiClient::send(const std::string& method, const std::string& path,
+                                                const std::string& body) {
     httplib::Request request;
     request.method = method;
     request.path = path;

@@ -14,11 +14,11 @@ namespace assize::scenarios::http {
 
 /// A client of the HTTP API. It keeps its connection open, and waits for responses without a
 /// timeout.
-class Client {
+class ApiClient {
 public:
     /// Requires: `url` has the form "http://HOST:PORT".
-    Client(const std::string& url, const std::string& token);
-    ~Client();
+    ApiClient(const std::string& url, const std::string& token);
+    ~ApiClient();
 
     /// Sends a request and returns the response, whatever its status is.
     /// Fails: no response arrived. The message gives the reason.

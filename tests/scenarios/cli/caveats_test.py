@@ -33,6 +33,8 @@ class WithProgram(unittest.TestCase):
         self.catalogue = {each["id"]: each for each in self.json("list caveats", HELD)}
 
     def start(self, line: str):
+        if line.startswith("run "):  # These tests do not read what further runs would add.
+            line += " --max-rerun-events=0"
         # The variables of a CI would make a hunt a shard.
         return subprocess.run([self.program, *shlex.split(line.removeprefix("assize "))],
                               cwd=self.folder, env={"PATH": os.environ["PATH"]},

@@ -64,7 +64,7 @@ std::vector<std::string> environment_of_copy(std::uint8_t copy) {
 }  // namespace
 
 sim::Result<os::PrivateFolder, std::string> prepare_virtual_time() {
-    if (const auto obstacle = supervisor::find_obstacle())
+    if (const auto obstacle = supervisor::find_obstacle(kProcessIdsOfStart))
         return sim::Failure("--virtual-time does not work here, because Assize " + *obstacle);
     const os::PrivateFolder folder = TRY(os::make_private_folder());
     // The path of a socket has at most 107 bytes, so name the folder by a descriptor.

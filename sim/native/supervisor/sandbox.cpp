@@ -252,9 +252,10 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
     return sim::Failure(failed.in_words());
 }
 
-std::optional<std::string> find_obstacle() {
+std::optional<std::string> find_obstacle([[maybe_unused]] int skipped_process_ids) {
 #if defined(__x86_64__)
-    const auto started = start_sandbox({.command = {""}}, std::array{SYS_sched_yield});
+    const auto started = start_sandbox(
+        {.command = {""}, .skipped_process_ids = skipped_process_ids}, std::array{SYS_sched_yield});
     if (!started) return started.error();
     const os::OwnedDescriptor process(static_cast<int>(syscall(SYS_pidfd_open, *started, 0)));
     const os::OwnedDescriptor copy(static_cast<int>(syscall(SYS_pidfd_getfd, process.get(), 0, 0)));

@@ -45,7 +45,8 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox, std::span<
 
 /// Returns the reason why programs cannot be supervised on this machine, and what to do about it.
 /// The text begins with "cannot". Returns std::nullopt if there is no such reason.
-/// The function tries to start a sandbox.
-std::optional<std::string> find_obstacle();
+/// The function tries to start a sandbox with the given Sandbox::skipped_process_ids, because not
+/// every kernel can skip ids.
+std::optional<std::string> find_obstacle(int skipped_process_ids = 0);
 
 }  // namespace assize::supervisor

@@ -129,6 +129,10 @@ protected:
     }
 };
 
+TEST_F(Supervised, a_process_id_that_the_kernel_rejects_is_an_obstacle) {
+    EXPECT_THAT(find_obstacle(1 << 30).value_or(""), HasSubstr("kernel.ns_last_pid"));
+}
+
 TEST_F(Supervised, EveryWayToWaitTakesVirtualTime) {
     EXPECT_EQ(Computer().output_of(python("waits")), "3600\n3600\n3600\n3600\n3600\n3600\n3600\n");
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/service_limit.h"
+#include "model/events/names.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -16,11 +17,10 @@ namespace assize::checkers {
 // The parts of a run's configuration that determine which guarantees Kafka gives. All values are
 // the effective values, with defaults applied.
 
+using model::kCommittedReader;
+
 /// The name of the process that reads all partitions at the end of a run.
 inline constexpr std::string_view kFinalReader = "reader-1";
-/// The name of the process that repeats the final read with isolation.level=read_committed, if the
-/// run has transactions.
-inline constexpr std::string_view kCommittedReader = "reader-2";
 
 struct TopicSetup {
     std::string name;

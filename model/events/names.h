@@ -71,6 +71,10 @@ constexpr ProcessRole role_of_process(std::string_view name) {
     return kOther;
 }
 
+/// The name of the process that repeats the final read with isolation.level=read_committed, if the
+/// run has transactions.
+inline constexpr std::string_view kCommittedReader = "reader-2";
+
 constexpr bool is_node(ProcessRole role) {
     return ProcessRole::kBroker <= role && role <= ProcessRole::kZooKeeper;
 }

@@ -146,7 +146,7 @@ std::optional<std::string> Describer::place(std::string_view place, std::size_t 
     }
     if (place == "who") {
         const std::string_view process = log_.process_of(index);
-        if (process == "reader-2") return "the final read with read_committed";
+        if (process == model::kCommittedReader) return "the final read with read_committed";
         return model::role_of_process(process) == model::ProcessRole::kFinalReader
                    ? "the final read"
                    : std::string(process);

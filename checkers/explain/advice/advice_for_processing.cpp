@@ -30,9 +30,9 @@ bool has_exposure(const Situation& run, const std::string& name) {
 }
 
 /// Returns true if a group or pipeline repeated or skipped records for the given kind of cause.
-bool has_group_cause(const Situation& run, std::string_view kind) {
+bool has_group_cause(const Situation& run, CauseKind kind) {
     const auto has_it = [&](const auto& each) {
-        return std::ranges::count(each.causes, kind, &GroupCause::kind) > 0;
+        return std::ranges::count(each.causes, to_string(kind), &GroupCause::kind) > 0;
     };
     return std::ranges::any_of(run.verdict.groups, has_it) ||
            std::ranges::any_of(run.verdict.pipelines, has_it);
@@ -46,7 +46,8 @@ bool has_skipped(const Situation& run, const std::string& group, SkippedBy way) 
     const auto& groups = run.verdict.groups;
     const auto found = std::ranges::find(groups, group, &GroupSummary::group);
     return found != groups.end() && std::ranges::any_of(found->causes, [&](const GroupCause& each) {
-               const bool is_reset = each.kind == "no_offset" || each.kind == "out_of_range";
+               const bool is_reset = each.kind == to_string(CauseKind::kNoOffset) ||
+                                     each.kind == to_string(CauseKind::kOutOfRange);
                return each.anomaly == GroupAnomaly::kSkipped &&
                       each.kind != to_string(CauseKind::kNotProcessed) &&
                       is_reset == (way == SkippedBy::kOffsetReset);
@@ -183,14 +184,15 @@ void retention_bytes(Situation& run) {
 
 void offsets_retention(Situation& run) {
     constexpr std::int64_t kDefaultMinutes = 10'080;
-    if (!has_group_cause(run, "offset_expired")) return;
+    if (!has_group_cause(run, CauseKind::kOffsetExpired)) return;
     const std::int64_t present = run.setup.cluster.offsets_retention / sim::Duration::seconds(60);
     run.propose("brokers", present, std::max(kDefaultMinutes, 2 * present));
 }
 
 void more_offsets_replicas(Situation& run) {
     const TopicSetup* topic = run.setup.topic("__consumer_offsets");
-    if (!topic || topic->replication_factor >= 3 || !has_group_cause(run, "offset_lost")) return;
+    if (!topic || topic->replication_factor >= 3 || !has_group_cause(run, CauseKind::kOffsetLost))
+        return;
     run.propose("brokers", topic->replication_factor, "3");
 }
 
@@ -199,7 +201,7 @@ void flush_offsets(Situation& run) {
     const auto took_offsets = [&](const Loss& loss) {
         return loss.partition.starts_with("__consumer_offsets-") && run.is_by_power_loss(loss);
     };
-    if (!topic || topic->flush_messages == 1 || !has_group_cause(run, "offset_lost") ||
+    if (!topic || topic->flush_messages == 1 || !has_group_cause(run, CauseKind::kOffsetLost) ||
         std::ranges::none_of(run.state.losses().losses(), took_offsets))
         return;
     run.propose("brokers", topic->flush_messages ? ValueText(*topic->flush_messages) : "unlimited",

@@ -16,14 +16,13 @@ namespace {
 /// Returns true if `scope` starts with a transactional record whose producer saw no commit, and if
 /// the consumer or group of the scope reads with read_committed.
 bool may_be_hidden_rightly(const Scope& scope, const RunState& run) {
-    const auto hides_aborted = [&](const ConsumerSetup& each) {
-        return each.reads_committed && (each.name == scope.client ||
-                                        (each.membership && each.membership->group == scope.group));
-    };
+    const ConsumerSetup* consumer = run.setup().consumer(scope.client);
+    const bool hides_aborted =
+        (consumer && consumer->reads_committed) || run.setup().group_reads_committed(scope.group);
     const state::Ledger& ledger = run.ledger();
     const std::uint32_t partition = ledger.find_partition(scope.partition);
     if (partition >= ledger.record_index().partitions() || scope.offsets.begin < 0 ||
-        std::ranges::none_of(run.setup().consumers, hides_aborted))
+        !hides_aborted)
         return false;
     const auto row = ledger.record_index().offsets(partition).find(scope.offsets.begin);
     if (!row || row->seen_fate != state::TransactionFate::kCommitted) return false;

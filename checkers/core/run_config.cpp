@@ -25,6 +25,12 @@ const ConsumerSetup* RunConfig::consumer(std::string_view name) const {
     return sim::find_by(consumers, name, &ConsumerSetup::name);
 }
 
+bool RunConfig::group_reads_committed(std::string_view group) const {
+    return std::ranges::any_of(consumers, [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == group && each.reads_committed;
+    });
+}
+
 const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
     return sim::find_by(pipelines, group, &PipelineSetup::group);
 }

@@ -269,6 +269,8 @@ struct RunConfig {
     const ConsumerSetup* consumer(std::string_view name) const;
     /// Returns null if no pipeline uses this group.
     const PipelineSetup* pipeline(std::string_view group) const;
+    /// Returns true if a member of the group uses isolation.level=read_committed.
+    bool group_reads_committed(std::string_view group) const;
 
     /// Returns null if the client can reach the broker at its advertised address.
     const WrongAddress* wrong_address(std::string_view client, std::int32_t broker) const;

@@ -75,4 +75,8 @@ bool is_withheld_from_nodes(std::string_view key) {
     return matches_any_key(kWithheldKeys, key) && !matches_any_key(kKeysWithKnownClasses, key);
 }
 
+bool tunes_tiered_storage(std::string_view key) {
+    return key.starts_with("remote.") && key.find("class") == key.npos;
+}
+
 }  // namespace assize::scenarios

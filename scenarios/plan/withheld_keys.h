@@ -10,6 +10,8 @@ namespace assize::scenarios {
 /// an address, a file or a class, or does not exist in Kafka. The model also ignores these keys,
 /// except for listeners, security and log directories.
 bool is_withheld_from_nodes(std::string_view key);
+/// Returns true for a withheld key that real brokers still get if they have tiered storage.
+bool tunes_tiered_storage(std::string_view key);
 
 /// Returns true for a key of Kafka that takes a text, unless the text is known to be harmless. Such
 /// a key may name a class, a file or a login module, so a plan never passes it to a JVM.

@@ -106,8 +106,7 @@ bool is_used_by_kafka(Scope scope, const std::string& key, const Plan& plan) {
     if (!plan.on || !find_key(scope, key)) return false;
     if (scope != Scope::kBroker) return scope == Scope::kTopic;
     return !is_withheld_from_nodes(key) ||
-           (plan.kafka.tiered_storage == true && key.starts_with("remote.") &&
-            key.find("class") == key.npos);
+           (plan.kafka.tiered_storage == true && tunes_tiered_storage(key));
 }
 
 NoteWeight weight_of_key(Scope scope, const Settings::value_type& setting, const Plan& plan) {

@@ -57,14 +57,6 @@ bool is_by_position(const Incident& incident) {
     return !incident.written || incident.written->offset <= incident.first;
 }
 
-/// Returns true if a member of the group uses isolation.level=read_committed.
-bool reads_committed(const RunConfig& setup, const std::string& group) {
-    return std::ranges::any_of(setup.consumers, [&](const ConsumerSetup& consumer) {
-        return consumer.membership && consumer.membership->group == group &&
-               consumer.reads_committed;
-    });
-}
-
 /// Returns true if a pipeline has received every record that the partition ever contained.
 bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history,
                   const RunState& run) {
@@ -272,7 +264,7 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
               .partition = ledger_.partition_name(history.partition),
               .number = history.partition};
     part.pipeline = run.setup().pipeline(part.group);
-    history.reads_committed = reads_committed(run.setup(), part.group);
+    history.reads_committed = run.setup().group_reads_committed(part.group);
     if (part.pipeline) take_results(history, ledger_);
     part.repeats = find_repeats(history);
     if (const state::ReadSpan* owner = owner_in(history)) {

@@ -149,14 +149,10 @@ private:
                        .send = row.send,
                        .one = given ? given->read_span : stretch.read_span};
         if (given) found.processed = given->event;
-        // If the application gave up on the record, a later commit or rebalance is not the cause.
-        Incident given_up = found;
-        given_up.kind = CauseKind::kNotProcessed;
-        given_up.again = given_up_at(offset, stretch);
+        const sim::EventId given_up = given_up_at(offset, stretch);
         const Stretch* next = after(last, offset);
-        if (next) explain(found, *next, given);
         if (history_.undecided.contains(offset) ||
-            (!next && !explain_last(found, stretch, given))) {
+            (!next && !is_left_behind(offset, stretch, given_up))) {
             // Ignore a record beyond the end of the final read. A delayed Produce request can write
             // such a record while the final read runs.
             if (final_read_ && offset >= final_read_->final_end) return;
@@ -164,7 +160,21 @@ private:
             found_.behind += 1;
             return;
         }
-        add(given_up.again == kNoEvent ? found : given_up, last);
+        if (given_up != kNoEvent) {
+            // The application gave up on the record, so a later commit or rebalance is not the
+            // cause.
+            found.kind = CauseKind::kNotProcessed;
+            found.again = given_up;
+        } else if (next) {
+            explain(found, *next, given);
+        } else if (stretch.read_span->over != kNoEvent) {
+            found.request = last_commit_;
+            found.kind = given ? CauseKind::kCommitBeforeProcessing : CauseKind::kCommitAhead;
+        } else if (given) {
+            found.kind = CauseKind::kNotProcessed;
+            found.again = highest_[stretch.read_span_index]->event;
+        }
+        add(found, last);
     }
 
     /// Handles a record before the position at which the group started. The record counts as
@@ -202,23 +212,13 @@ private:
 
     /// Decides whether an unprocessed record was skipped, if no later consumer has started. The
     /// record is not skipped if the current consumer can still process it, or if the next consumer
-    /// will start before it. For a skipped record, stores the cause in `found` and returns true.
-    bool explain_last(Incident& found, const Stretch& stretch,
-                      const std::optional<FirstDelivery>& given) const {
-        const ReadSpan& read_span = *stretch.read_span;
-        if (read_span.over != kNoEvent) {
-            if (!last_commit_ || last_commit_->offset <= found.first) return false;
-            found.request = last_commit_;
-            found.kind = given ? CauseKind::kCommitBeforeProcessing : CauseKind::kCommitAhead;
-            return true;
-        }
-        if (!given) return found.first < stretch.end;
+    /// will start before it. `given_up` is the result of given_up_at().
+    bool is_left_behind(std::int64_t offset, const Stretch& stretch, sim::EventId given_up) const {
+        if (stretch.read_span->over != kNoEvent)
+            return last_commit_ && last_commit_->offset > offset;
+        if (!given_.find(offset)) return offset < stretch.end;
         const auto& later = highest_[stretch.read_span_index];
-        found.again = later && later->offset >= found.first ? later->event
-                                                            : given_up_at(found.first, stretch);
-        if (found.again == kNoEvent) return false;
-        found.kind = CauseKind::kNotProcessed;
-        return true;
+        return given_up != kNoEvent || (later && later->offset >= offset);
     }
 
     /// Returns the event at which the application decided to skip the record at `offset`, or

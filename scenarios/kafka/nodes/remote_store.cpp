@@ -4,6 +4,7 @@
 
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/nodes/settings.h"
+#include "scenarios/plan/withheld_keys.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
 #include "sim/running_hash.h"
@@ -52,8 +53,7 @@ void add_remote_store(model::config::Settings& file, const model::ClusterConfig&
                   std::to_string(std::min<std::int64_t>(brokers, 3))}});
     for (const auto* settings : {&node.settings, &cluster.settings}) {
         for (const auto& [key, value] : *settings) {
-            if (key.starts_with("remote.") && key.find("class") == key.npos)
-                file.emplace(key, value);
+            if (tunes_tiered_storage(key)) file.emplace(key, value);
         }
     }
 }

@@ -9,6 +9,15 @@
 
 namespace assize::model {
 
+/// An offset that no log reaches. It is small enough that a sum over partitions does not overflow.
+inline constexpr std::int64_t kLargestOffset = std::int64_t{1} << 48;
+
+/// Returns true if a log can have this offset. A real client can commit any other number too, but
+/// such a commit has no lag.
+constexpr bool is_possible_offset(std::int64_t offset) {
+    return 0 <= offset && offset <= kLargestOffset;
+}
+
 /// Source from which a leader learned the committed ISR.
 enum class IsrSource : std::uint8_t { kAlterPartition, kMetadata };
 ENUM_NAMES(IsrSource);

@@ -168,9 +168,8 @@ void PlotLines::sample_lags() {
         if (positions.empty()) return;
         std::int64_t lag = 0;
         for (const auto& [place, position] : positions) {
-            // A real client can commit any number as its offset, including a negative number.
-            const std::int64_t first_unread = std::max<std::int64_t>(0, position);
-            lag += std::max<std::int64_t>(0, partitions_[place].*end - first_unread);
+            if (!model::is_possible_offset(position)) continue;
+            lag += std::max<std::int64_t>(0, partitions_[place].*end - position);
         }
         keep_larger(line(plot, name), lag);
     };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/broker/broker.h"
+#include "model/events/log_values.h"
 #include "model/group/assignors/consumer_protocol.h"
 #include "model/log/partition_log.h"
 #include "model/metadata/topic_name.h"
@@ -129,19 +130,12 @@ std::vector<GroupOffset> offsets_in(const model::group::CommittedOffsets::Offset
     return offsets;
 }
 
-void add_lag(GroupOffset& offset, const std::vector<TopicStatus>& topics) {
-    // A real client can commit any number. A number that cannot be an offset in a log has no lag,
-    // so that neither a lag nor a sum of lags can overflow.
-    constexpr std::int64_t kLargestOffset = std::int64_t{1} << 48;
+void add_lag(GroupOffset& offset, const ClusterStatus& cluster) {
     const std::int64_t committed = offset.committed.value();
-    const auto topic =
-        std::ranges::lower_bound(topics, offset.partition.topic, {}, &TopicStatus::name);
+    const auto partitions = cluster.partitions_of(offset.partition.topic);
     const auto index = static_cast<std::size_t>(offset.partition.partition);
-    if (committed < 0 || committed > kLargestOffset || topic == topics.end() ||
-        topic->name != offset.partition.topic || index >= topic->partitions.size())
-        return;
-    if (const auto end = topic->partitions[index].high_watermark)
-        offset.lag = end->value() - committed;
+    if (!model::is_possible_offset(committed) || index >= partitions.size()) return;
+    if (const auto end = partitions[index].high_watermark) offset.lag = end->value() - committed;
 }
 
 std::vector<GroupStatus> groups_in(const ClusterView& view) {
@@ -301,9 +295,15 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
     }
     world.cluster().add_details(status);
     for (GroupStatus& group : status.groups) {
-        for (GroupOffset& each : group.offsets) add_lag(each, status.topics);
+        for (GroupOffset& each : group.offsets) add_lag(each, status);
     }
     return status;
+}
+
+std::span<const PartitionStatus> ClusterStatus::partitions_of(const std::string& topic) const {
+    const auto found = std::ranges::lower_bound(topics, topic, {}, &TopicStatus::name);
+    if (found == topics.end() || found->name != topic) return {};
+    return found->partitions;
 }
 
 std::vector<BlockedLink> read_blocked_links(const World& world) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -129,7 +130,8 @@ struct GroupOffset {
     model::TopicPartition partition;
     model::Offset committed;
     /// The high watermark minus `committed`. The lag is negative if consumed records have been
-    /// lost.
+    /// lost. It is not set if the high watermark is unknown, or if model::is_possible_offset()
+    /// rejects `committed`.
     std::optional<std::int64_t> lag = {};
 };
 
@@ -169,6 +171,9 @@ struct ClusterStatus {
     std::vector<TopicStatus> topics = {};
     std::vector<GroupStatus> groups = {};
     std::vector<TransactionStatus> transactions = {};
+
+    /// Returns the partitions of a topic, or no partitions if the topic does not exist.
+    std::span<const PartitionStatus> partitions_of(const std::string& topic) const;
 };
 
 // Returns the current state of the cluster. This function and the one below do not affect the

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <span>
 
 #include "checkers/core/witness.h"
 #include "model/events.h"
@@ -17,15 +16,6 @@ constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
 
 std::pair<std::int32_t, std::string> joiner_of(const RequestOrigin& origin) {
     return {origin.copy, origin.copy > 0 ? "" : origin.client};
-}
-
-/// Returns the partitions of a topic, or no partitions if the topic does not exist.
-std::span<const monitor::PartitionStatus> partitions_in(const monitor::ClusterStatus& cluster,
-                                                        const std::string& topic) {
-    const auto found =
-        std::ranges::lower_bound(cluster.topics, topic, {}, &monitor::TopicStatus::name);
-    if (found == cluster.topics.end() || found->name != topic) return {};
-    return found->partitions;
 }
 
 }  // namespace
@@ -176,7 +166,9 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
                                CommitBy by, Moment now) {
     if (offset < 0) return;
     const auto [committed, is_first] = group.summary.committed.try_emplace(partition, offset);
-    std::int64_t from = std::exchange(committed->second, offset);
+    std::int64_t from = std::min(std::exchange(committed->second, offset), model::kLargestOffset);
+    // A commit beyond all possible offsets still skips records, so limit it instead of ignoring it.
+    offset = std::min(offset, model::kLargestOffset);
     if (by == CommitBy::kOthers) return;
     if (is_first) {
         for (const Reader* reader : readers_of(group, partition)) {
@@ -325,7 +317,7 @@ std::optional<UnfinishedWork> ReadingAccount::missing_owner(
     }
     group.owned.insert(owned.begin(), owned.end());
     for (const std::string& topic : topics) {
-        for (const monitor::PartitionStatus& each : partitions_in(cluster, topic)) {
+        for (const monitor::PartitionStatus& each : cluster.partitions_of(topic)) {
             const std::string name = fmt::format("{}-{}", topic, each.index);
             const bool was_owned = group.owned.contains(name);
             if (owned.contains(name) || (!was_owned && each.log_start == each.high_watermark))
@@ -373,7 +365,7 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
             reads_committed = reader->reads_committed;
             if (reader->advanced.at > work.advanced.at) work.advanced = reader->advanced;
         }
-        const auto all = partitions_in(cluster, assigned.topic);
+        const auto all = cluster.partitions_of(assigned.topic);
         const auto index = static_cast<std::size_t>(assigned.partition);
         if (position < 0 || index >= all.size() || !work.what.empty()) continue;
         const auto end =

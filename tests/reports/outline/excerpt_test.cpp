@@ -137,6 +137,10 @@ TEST_F(ALongRun, has_no_lag_because_of_a_negative_committed_offset) {
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
         constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
+        model::HighWatermarkMoved moved{};
+        moved.to = 5;
+        story.tell(0, 0, model::BecameLeader{}, {story.subject("records", "t-0", 0, 5)});
+        story.tell(0, 0, moved, {story.subject("records", "t-0", 0, 5)});
         story.tell(0, 0, model::OffsetCommitted{"g", "t-0", -7, "", 0, 0, 0});
         story.tell(500, 0, model::OffsetCommitted{"g", "t-0", kLowest, "", 0, 0, 0});
         story.tell(1000, 1, model::SendInvoked{0, "t", 0, std::nullopt, "v", 1});

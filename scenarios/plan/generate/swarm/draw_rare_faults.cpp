@@ -82,8 +82,9 @@ void corrupt_link(Episode& episode, Draws& draws, sim::Duration lasts) {
                 lasts);
 }
 
-/// Makes one operation on one kind of file fail, hang or read a flipped bit. A node reads most
-/// files only when it starts, so a fault on reads often needs a restart to have an effect.
+/// Makes one operation on one kind of file fail, hang, read a flipped bit or write to the wrong
+/// place. A node reads most files only when it starts, so the fault often needs a restart to have
+/// an effect.
 void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
     using enum sim::DiskOperation;
     const ClusterScenario& cluster = episode.scenario().cluster;
@@ -100,6 +101,8 @@ void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
         .when = sim::FaultTiming::nth(static_cast<std::uint64_t>(draws.number(1, 4)))};
     if (draws.percent(15)) spoil.effect = sim::disk_fault::Stuck{};
     if (spoil.operation == kRead && draws.percent(60)) spoil.effect = sim::disk_fault::RotsBit{};
+    if (spoil.operation == kWrite && draws.percent(50))
+        spoil.effect = sim::disk_fault::Misdirects{};
     episode.add(fault::Disk{.target = node, .fault = spoil}, lasts + 1_s);
     if (draws.percent(70)) episode.add(draw_stop(node, draws), 100_ms);
 }

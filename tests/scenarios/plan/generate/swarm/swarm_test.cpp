@@ -67,6 +67,19 @@ TEST(Swarm, uses_a_feature_in_the_given_share_of_its_runs) {
     EXPECT_NEAR(bad_disks, 50, 15);
 }
 
+TEST(Swarm, draws_misdirected_writes) {
+    const FeatureChances chances{{"bad_disks", sim::Chance::always()},
+                                 {"rare_faults", sim::Chance::always()}};
+    for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+        for (const FaultPlan& each : draw_swarm(seed, {.features = chances}).faults) {
+            const auto* disk = std::get_if<fault::Disk>(&each.action);
+            if (disk && std::holds_alternative<sim::disk_fault::Misdirects>(disk->fault.effect))
+                return;
+        }
+    }
+    FAIL() << "no seed has a misdirected write";
+}
+
 TEST(Swarm, lets_all_nodes_lose_power_only_in_runs_with_excessive_faults) {
     const auto runs_with_blackout = [](sim::Chance excessive) {
         int runs = 0;

@@ -25,7 +25,8 @@ STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/non_copyable.h
                      "sim/result.h", "sim/sentence.h", "sim/spelling.h", "sim/stable_sort.h",
                      "sim/unicode.h"]
 # The types of the events in a trace.
-EVENT_TYPES = ["model/events.h", "sim/events.h", "sim/disk/events.h", "sim/network/events.h"]
+EVENT_TYPES = ["model/events.h", "model/events/names.h", "sim/events.h", "sim/disk/events.h",
+               "sim/network/events.h"]
 # The allowed includes between folders, or from a folder to single headers.
 MAY_INCLUDE = {
     "sim": ["sim/"],

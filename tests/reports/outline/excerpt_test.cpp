@@ -137,9 +137,17 @@ TEST_F(ALongRun, has_no_lag_because_of_a_negative_committed_offset) {
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
         constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
+        const model::BecameLeader leads{model::BrokerId(1),
+                                        "",
+                                        model::LeaderEpoch(0),
+                                        model::PartitionEpoch(0),
+                                        model::Offset(0),
+                                        {},
+                                        {},
+                                        1};
         model::HighWatermarkMoved moved{};
         moved.to = 5;
-        story.tell(0, 0, model::BecameLeader{}, {story.subject("records", "t-0", 0, 5)});
+        story.tell(0, 0, leads, {story.subject("records", "t-0", 0, 5)});
         story.tell(0, 0, moved, {story.subject("records", "t-0", 0, 5)});
         story.tell(0, 0, model::OffsetCommitted{"g", "t-0", -7, "", 0, 0, 0});
         story.tell(500, 0, model::OffsetCommitted{"g", "t-0", kLowest, "", 0, 0, 0});

@@ -62,6 +62,13 @@ class KafkaFeaturesTest(unittest.TestCase):
                 command = self.assize(65, "run", scenario.stem).partition("Run: assize ")[2]
                 self.assize(0, *command.split(), "--check-determinism")
 
+    def test_an_upgrade_and_tiered_storage_pass_with_the_default_timeouts(self):
+        for name in "upgrade_rolled_back.toml", "tiered_store_hangs.toml":
+            with self.subTest(name):
+                before, after = (LIBRARY / name).read_text().split('timeouts = "short"\n')
+                (self.folder / name).write_text(before + after)
+                self.assize(0, "run", name, "--on=kafka:4.4.0")
+
     def test_a_defect_in_the_acknowledgements_is_reported(self):
         text = (LIBRARY / "share_latest_skips.toml").read_text().partition("[phases]")[0]
         for defect, guarantee in (("drops", "share.no-redelivery"), ("repeats", "share.finishes")):

@@ -123,9 +123,10 @@ void PartitionChangeBuilder::settle_elr() {
 }
 
 bool PartitionChangeBuilder::is_valid_leader(BrokerId broker) const {
-    const bool eligible = contains(isr, broker) ||
-                          view_.config.bug == PlantedBug::kElectOutsideIsr ||
-                          (has_elr(view_) && isr.empty() && contains(elr_, broker));
+    const bool eligible =
+        contains(isr, broker) ||
+        (view_.config.bug == PlantedBug::kElectOutsideIsr && contains(replicas, broker)) ||
+        (has_elr(view_) && isr.empty() && contains(elr_, broker));
     return eligible && liveness_.may_lead(before_, broker);
 }
 

@@ -99,6 +99,12 @@ TEST(ElectionTest, the_variant_that_elects_outside_the_isr_takes_the_first_who_i
     EXPECT_EQ(story.come(1), "replicas 1,2,3 isr 1 leader 1 epochs 3/4");
 }
 
+TEST(ElectionTest, the_bug_that_elects_outside_the_isr_replaces_a_leader_that_is_no_replica) {
+    EventsOfPartition story;
+    story.config.bug = PlantedBug::kElectOutsideIsr;
+    EXPECT_EQ(story.reassign({2, 3, 1}, {}, {1}), "replicas 2,3 isr 2,3 leader 2 epochs 1/1");
+}
+
 TEST(ElectionTest, an_isr_that_shrinks_is_no_new_leader_epoch) {
     EventsOfPartition story;
     EXPECT_EQ(story.leave(3), "replicas 1,2,3 isr 1,2 leader 1 epochs 0/1");

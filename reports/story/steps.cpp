@@ -456,14 +456,29 @@ private:
         const bool is_loss =
             headline_.impact && headline_.impact->impact == checkers::Impact::kLost;
         if (!is_loss || !fault.stops_targets || fault.targets.size() != 1) return "";
-        std::int64_t own = 0;
+        ReplicaLog own;
         std::int64_t others = 0;
         for (const auto& [broker, replica] : replica_logs_after(events_, fault.began)) {
-            std::int64_t& end = broker == fault.targets.front() ? own : others;
-            end = std::max(end, replica.end());
+            if (broker == fault.targets.front()) {
+                own = replica;
+            } else {
+                others = std::max(others, replica.end());
+            }
         }
-        if (own <= others) return "";
-        return fmt::format(" It is the only replica that has {}.", offsets_in_words(others, own));
+        if (own.ranges.empty()) return "";
+        // Until the next leader starts, a response that is on its way can still reach a follower.
+        for (const std::size_t event :
+             events_.of_partition({model::BatchAppended::kName, model::BecameLeader::kName})) {
+            if (event < fault.began) continue;
+            if (events_.log.is<model::BecameLeader>(event)) break;
+            if (events_.log.process_of(event) != fault.targets.front() &&
+                events_.number(event, &model::BatchAppended::leader_epoch) <=
+                    own.ranges.back().epoch)
+                others = std::max(others, events_.number(event, &model::BatchAppended::end));
+        }
+        if (own.end() <= others) return "";
+        return fmt::format(" It is the only replica that has {}.",
+                           offsets_in_words(others, own.end()));
     }
 
     /// Adds the faults as steps. Returns a remark that says how the faults were selected.

@@ -164,6 +164,31 @@ class Causes(ExplanationTest):
                                    'operation = "write", effect = "slow", by = "3s" } }', NO_RERUNS)
         self.assertIn("because the replication from broker-1 to broker-3 was slow", said)
 
+    def test_a_record_in_a_held_response_is_not_said_to_be_only_on_the_leader(self):
+        said = self.explain_faults(
+            '{ at = "1s", for = "3s", stall = { from = "broker-1", to = "brokers" } }, '
+            '{ at = "3s", for = "12s", crash = "broker-1" }',
+            NO_RERUNS, "--set=producer.0.config.acks=1", "--set=producer.0.rate=10")
+        lost = re.search(r"broker-1 truncates (offsets \d+ to \d+)", said)[1]
+        self.assertIn(f"It is the only replica that has {lost}.", said)
+
+    def test_a_wait_names_the_request_that_a_network_partition_held_up(self):
+        said = self.explain_faults(
+            '{ at = "1s", for = "9s", cut = { from = "producer-1", to = "broker-1" } }', NO_RERUNS)
+        self.assertIn("its Produce request, because the network between them was cut", said)
+
+    def test_a_full_disk_gets_a_fix(self):
+        said = self.explain_faults('{ at = "1s", for = "20s", disk_full = "brokers" }', NO_RERUNS)
+        self.assertIn("limit the topics with retention.bytes", said)
+
+    def test_a_send_that_fails_in_the_tls_handshake_says_so(self):
+        said = self.explain_faults(
+            '{ at = "8s", reset = { from = "producer-1", to = "brokers" } }', NO_RERUNS,
+            "--set=security.protocol=ssl", '--set=security.user=[{ name = "app" }]',
+            '--set=security.certificate=[{ of = "app", lifetime = "6s" }]',
+            "--set=producer.0.user=app", "--set=consumer=[]", "--set=phases.faults=15s")
+        self.assertIn("because the TLS handshake failed", said)
+
     def test_a_replaced_leader_is_named(self):
         said = self.explain_faults(
             '{ at = "2s", for = "35s", cut = { from = "broker-1", to = "zookeepers" } }',

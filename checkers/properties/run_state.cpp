@@ -91,6 +91,7 @@ bool RunState::has_quorum() const {
     const std::vector<std::string> all = voters();
     const auto running = std::ranges::count_if(
         all, [&](const std::string& name) { return processes().is_running(name); });
+    if (setup_.has_dynamic_quorum && running > 0) return true;
     return all.empty() || running * 2 > std::ssize(all);
 }
 

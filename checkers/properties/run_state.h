@@ -105,7 +105,8 @@ public:
     /// Returns the processes that vote on the metadata. These are the controllers or the ZooKeeper
     /// servers.
     std::vector<std::string> voters() const;
-    /// Returns true if a majority of the voters is running.
+    /// Returns true if a majority of the voters may be running. The events do not show which
+    /// controllers of a dynamic quorum vote, so any running controller may be such a majority.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
     /// Returns true if a member is running, or is between two starts of a restart loop.

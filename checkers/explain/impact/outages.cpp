@@ -209,8 +209,7 @@ void Outages::on_controller(const Events& event) {
     }
     if (activations_.empty()) return;
     const bool sees_ensemble = run_.setup().has_zookeeper() && run_.setup().sees_nodes;
-    const bool can_decide = (run_.has_quorum() || run_.setup().has_dynamic_quorum) &&
-                            (!sees_ensemble || runs_any(ensemble_leaders_));
+    const bool can_decide = run_.has_quorum() && (!sees_ensemble || runs_any(ensemble_leaders_));
     without_controller_.set(!can_decide || !runs_any(controllers_), event.at);
 }
 

@@ -95,6 +95,26 @@ TEST(Causes, a_deleted_topic_does_not_explain_a_violation_in_its_successor) {
                 testing::ElementsAre("violated here"));
 }
 
+TEST(Causes, a_second_deletion_does_not_bring_back_the_causes_from_before_the_first) {
+    ScriptedTrial trial;
+    const RunState& run = trial.judge().run_state();
+    ReplicationCauses causes(trial.trace(), run.processes(), run.partition_history());
+    Tap tap(trial, causes);
+    trial.begin();
+    for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
+    truncate_to_high_watermark(trial, 2);
+    const sim::EventId in_first = trial.append(1, 3, 0);
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ScriptedTrial::kTopicId});
+    trial.use_topic("second-id");
+    trial.begin();
+    const sim::EventId in_second = trial.append(1, 0, 0);
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 4, "orders", "second-id"});
+
+    const std::vector<SubjectRange> subjects{{"partition", "orders-0", 0, 1}};
+    EXPECT_FALSE(causes.about(subjects, in_first).empty());
+    EXPECT_TRUE(causes.about(subjects, in_second).empty());
+}
+
 /// Returns the causes of a restart that loses the only record of the metadata log.
 std::vector<CausalEvent> lose_committed_metadata(bool is_synced) {
     ScriptedTrial trial;

@@ -17,7 +17,7 @@ namespace {
 
 using Input = std::vector<std::uint8_t>;
 
-constexpr std::size_t kBugsMax = 4096;  // For each file, regardless of its size.
+constexpr std::size_t kVariantsMax = 4096;  // For each file, regardless of its size.
 
 void give(std::span<const std::uint8_t> input) {
     // Allocates exactly the size, so that a sanitizer detects reads beyond the end.
@@ -27,7 +27,7 @@ void give(std::span<const std::uint8_t> input) {
 
 void give_with_variants(Input input) {
     give(input);
-    const std::size_t step = std::max<std::size_t>(1, input.size() * 8 / kBugsMax);
+    const std::size_t step = std::max<std::size_t>(1, input.size() * 8 / kVariantsMax);
     for (std::size_t bit = 0; bit < input.size() * 8; bit += step) {
         const auto mask = static_cast<std::uint8_t>(1U << bit % 8);
         input[bit / 8] ^= mask;

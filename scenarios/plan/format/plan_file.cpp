@@ -117,12 +117,12 @@ void omit_defaults(format::Table& table, const format::Table& defaults) {
     });
 }
 
-// Removes default values from a table, or from each table of an array.
+// Removes the values that equal those in `base` from a table, or from each table of an array.
 template <class S>
-void omit_defaults_of(format::Table& scenario, std::string_view key) {
+void omit_defaults_of(format::Table& scenario, std::string_view key, const S& base = S{}) {
     format::Entry* entry = scenario.find(key);
     if (!entry) return;
-    const format::Table defaults = format::write_fields(S{});
+    const format::Table defaults = format::write_fields(base);
     if (format::Table* table = entry->value.table()) return omit_defaults(*table, defaults);
     for (format::Value& each : std::get<format::Array>(entry->value.is)) {
         omit_defaults(*each.table(), defaults);
@@ -135,7 +135,9 @@ format::Table without_defaults(const Scenario& scenario) {
     omit_defaults_of<PhaseScenario>(table, "phases");
     omit_defaults_of<TopicPlan>(table, "topic");
     omit_defaults_of<ProducerScenario>(table, "producer");
-    omit_defaults_of<ConsumerScenario>(table, "consumer");
+    // ConsumerScenario leaves the keys of a group member unset. MembershipPlan has their defaults.
+    const ConsumerPlan member{.name = "", .topics = {}, .membership = MembershipPlan{.group = ""}};
+    omit_defaults_of(table, "consumer", consumer_table(member));
     omit_defaults_of<PipelinePlan>(table, "pipeline");
     return table;
 }

@@ -19,7 +19,8 @@ namespace assize::scenarios {
 inline constexpr int kPlanVersion = 1;
 
 /// Whether a plan file includes the keys that have default values. Both forms are read back as the
-/// same plan. The form without defaults is shorter, but its meaning changes if a default changes.
+/// same plan. A saved plan must keep its meaning, so the defaults are part of the format, and
+/// changing one requires a new kPlanVersion.
 enum class Defaults : std::uint8_t { kWritten, kOmitted };
 
 /// Converts a plan to an equivalent scenario, which has no random parts.

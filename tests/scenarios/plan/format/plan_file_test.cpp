@@ -7,6 +7,7 @@
 #include "scenarios/plan/generate/plan_of.h"
 #include "tests/scenarios/plan/format/arbitrary_plan.h"
 #include "tests/scenarios/plan/format/files.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 
@@ -64,6 +65,37 @@ RC_GTEST_PROP(PlanFile, gives_back_the_plan_without_its_defaults, ()) {
     for (FaultPlan& fault : back->faults) fault.line = 0;
     RC_ASSERT(*back == plan);
     RC_ASSERT(text.size() < to_toml(plan).size());
+}
+
+constexpr std::string_view kPlanWithoutDefaults = R"(
+plan = 1
+scenario = "defaults"
+seed = 1
+cluster.zookeepers = 1
+cluster.nodes.broker-1.roles = "broker"
+cluster.nodes.broker-2.roles = "broker"
+cluster.nodes.broker-3.roles = "broker"
+topic = [{ name = "orders" }, { name = "totals" }]
+producer = [{ name = "producer-1", rule = { topic = "orders", rate = 1, until = "1s", seed = 1 } }]
+consumer = [{ name = "consumer-1", group = "billing", topics = ["orders"] }]
+pipeline = [{ name = "sum", from = ["orders"], to = "totals" }]
+)";
+
+TEST(PlanFile, keeps_the_defaults_that_saved_plans_omit) {
+    const auto omitted = read_plan(kPlanWithoutDefaults, "plan.toml");
+    const auto written =
+        read_plan(text_of(source_path("tests/scenarios/plan/format/defaults.toml")), "plan.toml");
+    ASSERT_TRUE(omitted && written);
+    EXPECT_EQ(to_toml(*omitted), to_toml(*written));
+}
+
+TEST(PlanFile, omits_the_defaults_of_the_cluster_and_of_all_clients) {
+    const Plan plan = read_plan(kPlanWithoutDefaults, "plan.toml").value();
+    for (const char* key : {"latency", "capacity", "cores", "warm_up", "partitions", "host",
+                            "commit =", "commit_leader_epoch", "processing", "concurrent"}) {
+        EXPECT_NE(to_toml(plan).find(key), std::string::npos) << key;
+        EXPECT_EQ(to_toml(plan, Defaults::kOmitted).find(key), std::string::npos) << key;
+    }
 }
 
 TEST(PlanFile, has_a_line_for_each_action) {

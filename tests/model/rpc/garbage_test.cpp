@@ -1,6 +1,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include <algorithm>
+
 #include "tests/model/rpc/world.h"
 
 namespace assize::model::rpc {
@@ -8,19 +10,37 @@ namespace {
 
 using Bytes = std::vector<std::byte>;
 
-// Returns a valid request with some flipped bytes, or with a truncated or extended end.
-Bytes spoiled_request() {
-    Bytes frame = wire::encode_request({.api_key = wire::ApiKey::kMetadata,
-                                        .api_version = kVersion,
-                                        .correlation_id = 1,
-                                        .client_id = "raw"},
-                                       ask("orders"));
+// Flips up to three bytes, and may truncate or extend the end. The first `intact` bytes stay.
+Bytes spoiled(Bytes frame, std::size_t intact) {
     const auto flips = *rc::gen::inRange(0, 4);
     for (int i = 0; i < flips; ++i) {
-        frame[*rc::gen::inRange<std::size_t>(0, frame.size())] ^=
+        frame[*rc::gen::inRange(intact, frame.size())] ^=
             static_cast<std::byte>(*rc::gen::inRange(1, 256));
     }
-    frame.resize(*rc::gen::inRange<std::size_t>(1, frame.size() + 8));
+    if (*rc::gen::arbitrary<bool>()) frame.resize(*rc::gen::inRange(intact + 1, frame.size() + 8));
+    return frame;
+}
+
+Bytes spoiled_request() {
+    const wire::RequestHeader header{.api_key = wire::ApiKey::kMetadata,
+                                     .api_version = kVersion,
+                                     .correlation_id = 1,
+                                     .client_id = "raw"};
+    return spoiled(wire::encode_request(header, ask("orders")), 0);
+}
+
+// Returns a damaged response to a client's first request. The size and the correlation id are
+// correct, so the frame always reaches the decoder.
+Bytes spoiled_response() {
+    wire::MetadataResponse response;
+    response.brokers.emplace_back();
+    response.topics.emplace_back().name = "orders";
+    response.topics.back().partitions.emplace_back();
+    Bytes frame = spoiled(wire::encode_response(0, kVersion, response),
+                          wire::kFramePrefixSize + sizeof(std::int32_t));
+    wire::Writer prefix(wire::kFramePrefixSize);
+    wire::encode_frame_prefix(frame.size() - wire::kFramePrefixSize, prefix);
+    std::ranges::copy(prefix.take(), frame.begin());
     return frame;
 }
 
@@ -55,20 +75,33 @@ RC_GTEST_PROP(Garbage, harms_no_server, ()) {
     RC_ASSERT(response == "well");
 }
 
-RC_GTEST_PROP(Garbage, harms_no_client, ()) {
+// Returns the result of a call to a server that responds with `bytes`, in the form of text_of().
+std::string result_of_response(Bytes bytes) {
     World world;
-    Bytes bytes = any_bytes();
     world.b.start("liar", [&](sim::Fiber& fiber) {
         auto listener = world.sim.network().listen(fiber, kBrokerPort);
         auto connection = listener->accept(fiber);
         (void)connection->receive(fiber, 1000);
         (void)connection->send(fiber, std::move(bytes));
+        fiber.sleep(1_s);
     });
-    std::string response;
-    world.use([&](sim::Fiber& fiber, Client& client) { response = asked(fiber, client, "x"); });
+    std::string result = "the call did not return";
+    world.use([&](sim::Fiber& fiber, Client& client) { result = asked(fiber, client, "x"); });
     world.sim.run_for(10_s);
-    RC_ASSERT(response.size() > 2u);
-    RC_ASSERT(response.front() == '<');
+    return result;
+}
+
+RC_GTEST_PROP(Garbage, without_a_frame_fails_the_call_of_a_client, ()) {
+    RC_ASSERT(result_of_response(any_bytes()).starts_with('<'));
+}
+
+RC_GTEST_PROP(Garbage, in_a_frame_is_decoded_or_rejected_by_a_client, ()) {
+    const Bytes frame = spoiled_response();
+    const auto decoded =
+        wire::decode_response_frame<wire::MetadataResponse>(wire::Bytes(Bytes(frame)), kVersion);
+    const std::string expected =
+        decoded ? text_of(*decoded) : text_of(sim::Failure(RpcError::kBadResponse));
+    RC_ASSERT(result_of_response(frame) == expected);
 }
 
 }  // namespace

@@ -122,6 +122,23 @@ TEST(DamagedMessage, explains_a_false_failure_only_of_a_send_that_waited_for_it)
     EXPECT_EQ(denial_after_damage("broker-2", "Fetch"), "violated*");
 }
 
+/// consumer-1 gets a damaged response, and then takes a partition that was not assigned to it.
+std::string wrong_assignment_after_damage(const char* api) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.consumers = {{.name = "consumer-1", .membership = MembershipSetup{.group = "billing"}}};
+    ScriptedTrial trial(setup);
+    trial.begin();
+    trial.tell("broker-1", model::MemberAssigned{"billing", "ann", 0, 1, "orders-0"});
+    trial.damage_message("broker-1", "consumer-1", api);
+    trial.tell("consumer-1", model::PartitionAssigned{"billing", "orders-128", "ann", 1});
+    return trial.status(Property::kGroupProtocol);
+}
+
+TEST(DamagedMessage, explains_a_wrong_assignment_only_if_it_contained_the_assignment) {
+    EXPECT_EQ(wrong_assignment_after_damage("SyncGroup"), "violated damaged-client-message");
+    EXPECT_EQ(wrong_assignment_after_damage("Heartbeat"), "violated*");
+}
+
 TEST(DamagedMessage, can_move_a_record_to_another_partition_but_cannot_change_it) {
     const Scope read{.partition = "orders-0", .client = "producer-1", .peer = "consumer-1"};
     ScriptedTrial trial;

@@ -44,6 +44,16 @@ TEST(AtMostOnce, a_deleted_offset_is_a_copy_only_if_the_record_was_written_there
     EXPECT_EQ(status_after_deleting_acknowledged_offset(true), "violated*");
 }
 
+TEST(AtMostOnce, an_offset_that_no_leader_wrote_is_not_a_copy_in_a_deleted_topic) {
+    Script script(Script::idempotent());
+    script.lead(1, 0, 0);
+    script.whole(0, 0);
+    script.read("consumer-1", {{0, 0}});
+    script.read("consumer-2", {{64, 0}});  // A bit of the base offset has flipped in the response.
+    script.recreate_topic();
+    EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
+}
+
 TEST(AtMostOnce, two_readers_may_each_be_given_a_record) {
     Script script(Script::idempotent());
     script.whole(0, 0);

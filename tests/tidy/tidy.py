@@ -69,7 +69,7 @@ MODEL_ROOMS = {
 LAYERS = {
     "checkers": ["core+verdict+caveat_list", "lead", "effects", "jepsen", "state", "invariants",
                  "properties", "contract", "caveats", "explain", "verdict_inputs", "decision",
-                 "without_nodes", "consistency", "check", "app", "share"],
+                 "without_nodes", "consistency", "check", "app", "share", "files"],
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],

@@ -1,6 +1,7 @@
 #include "scenarios/kafka/inside/final_files.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>
@@ -9,15 +10,46 @@
 
 #include "checkers/check.h"
 #include "checkers/core/witness.h"
-#include "scenarios/kafka/inside/replica_files.h"
+#include "model/wire/record_batch.h"
+#include "reports/words/sentences.h"
 #include "scenarios/kafka/nodes/settings.h"
+#include "scenarios/run/workloads/record_events.h"
 #include "sim/disk/disk.h"
 #include "sim/host.h"
 #include "sim/native/os/input_file.h"
+#include "sim/running_hash.h"
 
 namespace assize::scenarios::real {
 
 namespace {
+
+using checkers::files::FileFindings;
+using checkers::files::PartitionFiles;
+using checkers::files::ReplicaFiles;
+
+std::uint64_t content_hash_of(const model::wire::Record& record) {
+    sim::RunningHash hash;
+    const auto add = [&](const std::optional<model::wire::Bytes>& bytes) {
+        hash.add(bytes ? 1U : 0U);
+        if (bytes) hash.add(bytes->text());
+    };
+    hash.add(static_cast<std::uint64_t>(record.timestamp_ms));
+    add(record.key);
+    add(record.value);
+    for (const auto& [key, value] : record.headers) {
+        hash.add(key);
+        add(value);
+    }
+    return hash.value();
+}
+
+std::optional<std::string> stored_topic_id(std::string_view metadata) {
+    constexpr std::string_view kLabel = "topic_id: ";
+    const std::size_t label = metadata.find(kLabel);
+    if (label == metadata.npos) return std::nullopt;
+    metadata.remove_prefix(label + kLabel.size());
+    return std::string(metadata.substr(0, metadata.find('\n')));
+}
 
 /// Adds the files in one folder of a node's disk, if the folder exists. The simulated disk is used
 /// if the real folder still has what a power loss or a wipe has destroyed.
@@ -27,8 +59,9 @@ void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Dis
     const std::filesystem::path real = nodes.folder() / in_data_folder(replica.broker, folder);
     std::error_code error;
     if (is_real ? !std::filesystem::exists(real, error) : !disk.exists(folder)) return;
-    if (replica.files) replica.error = "it is in two log directories";
-    replica.files.emplace();
+    if (replica.segments) replica.error = "it is in two log directories";
+    replica.segments.emplace();
+    replica.topic_id.reset();
     std::set<std::filesystem::path> paths;
     if (is_real) paths.insert(std::filesystem::directory_iterator(real, error), {});
     if (!is_real) std::ranges::copy(disk.paths_below(folder), std::inserter(paths, paths.end()));
@@ -38,12 +71,16 @@ void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Dis
         // The log cleaner may have been stopped while it replaced segments by a ".swap" file.
         if (!name.ends_with(".log") && !name.ends_with(".log.swap") && name != "partition.metadata")
             continue;
-        std::string& content = (*replica.files)[name];
+        std::string content;
         if (auto text = is_real ? os::read_whole_file(path.string()) : std::string())
             content = *text;
         else
             replica.error = "cannot read " + name;
         if (!is_real) content = model::wire::Bytes(disk.peek(path.string()).value()).text();
+        if (name == "partition.metadata")
+            replica.topic_id = stored_topic_id(content);
+        else
+            replica.segments->emplace(name, decode_segment(content));
     }
 }
 
@@ -72,12 +109,50 @@ ReplicaFiles::Role role_of_broker(const model::metadata::PartitionRegistration* 
 
 }  // namespace
 
+checkers::files::StoredSegment decode_segment(std::string_view content) {
+    checkers::files::StoredSegment segment{.is_empty = content.empty()};
+    auto batch = model::wire::BatchRange(std::as_bytes(std::span(content))).begin();
+    for (; batch != std::default_sentinel; ++batch) {
+        const auto records = batch->records();
+        segment.is_torn = !records || !check_crc(*batch);
+        if (segment.is_torn) return segment;
+        segment.end = std::max(segment.end, batch->next_offset().value());
+        const auto epoch = batch->leader_epoch().value_or(model::LeaderEpoch(-1));
+        for (const model::wire::Record& record : *records) {
+            segment.records.push_back({record.offset.value(), epoch.value(),
+                                       std::string(identity(record)), content_hash_of(record)});
+        }
+    }
+    // With log.preallocate, a segment ends with zeros.
+    segment.is_torn =
+        content.find_first_not_of('\0', content.size() - batch.rest().size()) != content.npos;
+    return segment;
+}
+
+std::vector<std::string> notes_about(const FileFindings& findings) {
+    std::map<std::string, std::int64_t> places;
+    for (const FileFindings::Loss& each : findings.losses) places[each.where] += 1;
+    std::vector<std::string> parts;
+    for (const auto& [where, count] : places) {
+        parts.push_back(fmt::format("{} {} {}", reports::count_of(count, "missing record"),
+                                    count == 1 ? "is" : "are", where));
+    }
+    if (findings.agreeing > 0)
+        parts.push_back("the in-sync replicas agree in " +
+                        reports::count_of(findings.agreeing, "partition"));
+    std::vector<std::string> notes = findings.unreadable;
+    if (!parts.empty())
+        notes.insert(notes.begin(),
+                     fmt::format("the segment files show that {}", fmt::join(parts, "; ")));
+    return notes;
+}
+
 std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnderTest& cluster,
                                              Nodes& nodes,
                                              const model::metadata::MetadataImage& image,
                                              checkers::CheckerSet& checked,
                                              checkers::OutsideEvidence& outside) {
-    auto claims = claims_of_loss(checked.run_state());
+    auto claims = checkers::files::claims_of_loss(checked.run_state());
     // The records of real clients do not carry the names by which the files are searched.
     if (plan.real_clients) claims.clear();
     for (const auto& [topic, id] : image.topics.ids_by_name()) {
@@ -107,12 +182,13 @@ std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnde
                 read_replica_folder(folder.string(), nodes, cluster.host(node.name()).disk(),
                                     replica);
             }
-            if (replica.files || (state && model::metadata::contains(state->replicas, node.id)))
+            if (replica.segments || (state && model::metadata::contains(state->replicas, node.id)))
                 partition.replicas.push_back(std::move(replica));
         }
         examine(partition, findings);
     }
-    return report_files(findings, checked, outside);
+    report_files(findings, checked, outside);
+    return notes_about(findings);
 }
 
 }  // namespace assize::scenarios::real

@@ -1,48 +1,53 @@
-#include "scenarios/kafka/inside/replica_files.h"
+#include "checkers/files/replica_files.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
-#include "model/wire/record_batch.h"
 #include "tests/model/text_equality.h"
 
-namespace assize::scenarios::real {
+namespace assize::checkers::files {
 namespace {
 
-using checkers::Property;
-using checkers::Result;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using enum ReplicaFiles::Role;
 
-/// Returns a batch with the record "p/NUMBER". By default, the number is the offset.
-std::string stored(int offset, int epoch = 0, int number = -1) {
-    model::wire::RecordBatchBuilder builder(
-        {.base_offset = model::Offset(offset), .leader_epoch = model::LeaderEpoch(epoch)});
-    const std::string value = fmt::format("p/{} text", number < 0 ? offset : number);
-    builder.append(1000, std::nullopt, std::as_bytes(std::span(value)));
-    return std::string(model::wire::Bytes(builder.build()).text());
+/// Returns a segment with the record "p/NUMBER". By default, the number is the offset.
+StoredSegment stored(int offset, int epoch = 0, int number = -1) {
+    return {.records = {{offset, epoch, fmt::format("p/{}", number < 0 ? offset : number)}},
+            .end = offset + 1,
+            .is_empty = false};
+}
+
+StoredSegment operator+(const StoredSegment& first, StoredSegment second) {
+    second.records.insert(second.records.begin(), first.records.begin(), first.records.end());
+    return second;
+}
+
+StoredSegment torn_after(StoredSegment segment) {
+    segment.is_torn = true;
+    return segment;
 }
 
 class ReplicaFilesTest : public ::testing::Test {
 protected:
-    ReplicaFiles& add(ReplicaFiles::Role role, const std::string& segment, int base = 0) {
+    ReplicaFiles& add(ReplicaFiles::Role role, const StoredSegment& segment, int base = 0) {
         ReplicaFiles replica{fmt::format("broker-{}", partition_.replicas.size() + 1), role};
-        replica.files.emplace()[fmt::format("{:020}.log", base)] = segment;
-        (*replica.files)["partition.metadata"] = "version: 0\ntopic_id: new";
+        replica.segments.emplace()[fmt::format("{:020}.log", base)] = segment;
+        replica.topic_id = "new";
         return partition_.replicas.emplace_back(replica);
     }
     Result result() {
-        FileFindings findings;
-        examine(partition_, findings);
+        findings_ = {};
+        examine(partition_, findings_);
         sim::Trace trace;
-        checkers::RunConfig setup;
+        RunConfig setup;
         setup.sees_nodes = false;
-        checkers::CheckerSet checked(setup, trace);
-        checkers::OutsideEvidence outside;
-        notes_ = report_files(findings, checked, outside);
+        CheckerSet checked(setup, trace);
+        OutsideEvidence outside;
+        report_files(findings_, checked, outside);
         refuted_.clear();
         for (const auto& each : checked.run_state().found_in_files)
             refuted_.push_back(each.first.number);
@@ -50,22 +55,21 @@ protected:
         return verdict_.result;
     }
 
-    const std::string whole_ = stored(0) + stored(1) + stored(2);
+    const StoredSegment whole_ = stored(0) + stored(1) + stored(2);
     PartitionFiles partition_{.name = "orders-0", .topic_id = "new", .read_end = 3};
-    checkers::Verdict verdict_;
-    std::vector<std::string> notes_;
+    Verdict verdict_;
+    FileFindings findings_;
     std::vector<std::uint32_t> refuted_;  // The numbers of the sends that are not lost.
 };
 
 TEST_F(ReplicaFilesTest, log_starts_and_uncommitted_tails_may_differ) {
     add(kLeader, whole_ + stored(3, 2, 7));
     add(kInSync, stored(2) + stored(3, 1), 2);
-    add(kInSync, whole_ + stored(3).substr(0, 30));
-    add(kInSync, whole_ + std::string(100, '\0'));
+    add(kInSync, torn_after(whole_));
     add(kOther, stored(0, 0, 9));
-    add(kInSync, "").is_serving = false;
+    add(kInSync, {}).is_serving = false;
     EXPECT_EQ(result(), Result::kHeld);
-    EXPECT_THAT(notes_, ElementsAre(HasSubstr("agree in 1 partition")));
+    EXPECT_EQ(findings_.agreeing, 1);
 }
 
 TEST_F(ReplicaFilesTest, another_record_at_a_committed_offset_is_a_violation) {
@@ -111,20 +115,18 @@ TEST_F(ReplicaFilesTest, an_in_sync_replica_must_reach_the_high_watermark) {
 }
 
 TEST_F(ReplicaFilesTest, logs_that_cannot_be_read_leave_the_run_undecided) {
-    std::string damaged = whole_;
-    damaged[damaged.size() - 2] = '!';
-    add(kLeader, damaged);
-    add(kInSync, whole_).files->at("partition.metadata") = "version: 0\ntopic_id: old";
-    add(kInSync, "").files.reset();
+    add(kLeader, torn_after(stored(0) + stored(1)));
+    add(kInSync, whole_).topic_id = "old";
+    add(kInSync, {}).segments.reset();
     EXPECT_EQ(result(), Result::kUndecided);
-    EXPECT_THAT(notes_, ElementsAre(HasSubstr("invalid batch"), HasSubstr("no folder"),
-                                    HasSubstr("no folder")));
+    EXPECT_THAT(findings_.unreadable, ElementsAre(HasSubstr("invalid batch"),
+                                                  HasSubstr("no folder"), HasSubstr("no folder")));
 }
 
 TEST_F(ReplicaFilesTest, a_new_partition_needs_no_folder_yet) {
     partition_.read_end = 0;
-    add(kLeader, "");
-    add(kInSync, "").files.reset();
+    add(kLeader, {});
+    add(kInSync, {}).segments.reset();
     EXPECT_EQ(result(), Result::kHeld);
 }
 
@@ -134,8 +136,9 @@ TEST_F(ReplicaFilesTest, a_record_that_no_possible_leader_has_is_lost) {
     partition_.lost = {{"p/8", 0, {0, 8}}, {"p/9", 1, {0, 9}}};
     result();
     EXPECT_THAT(refuted_, ElementsAre());
-    EXPECT_THAT(notes_.at(0), HasSubstr("1 missing record is gone from all 2 replicas"));
-    EXPECT_THAT(notes_.at(0), HasSubstr("still on broker-1, which is not in the ISR"));
+    EXPECT_THAT(findings_.losses.at(1).where, HasSubstr("gone from all 2 replicas"));
+    EXPECT_THAT(findings_.losses.at(0).where,
+                HasSubstr("still on broker-1, which is not in the ISR"));
 }
 
 TEST_F(ReplicaFilesTest, a_record_that_a_possible_leader_has_is_not_lost) {
@@ -148,4 +151,4 @@ TEST_F(ReplicaFilesTest, a_record_that_a_possible_leader_has_is_not_lost) {
 }
 
 }  // namespace
-}  // namespace assize::scenarios::real
+}  // namespace assize::checkers::files

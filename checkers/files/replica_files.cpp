@@ -1,7 +1,6 @@
-#include "scenarios/kafka/inside/replica_files.h"
+#include "checkers/files/replica_files.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -14,69 +13,46 @@
 #include "checkers/core/witness.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/ledger_property.h"
-#include "model/wire/record_batch.h"
-#include "reports/words/sentences.h"
-#include "scenarios/run/workloads/record_events.h"
 
-namespace assize::scenarios::real {
+namespace assize::checkers::files {
 
 namespace {
-
-using checkers::Property;
-using checkers::PropertyVerdict;
 
 struct StoredLog {
     const ReplicaFiles* of;
     std::string error;
     std::int64_t start = 0;
     std::int64_t end = 0;
-    std::map<std::int64_t, model::wire::Record> records = {};
+    std::map<std::int64_t, StoredRecord> records = {};
     std::set<std::string, std::less<>> identities = {};
 
     bool can_lead() const { return of->role != ReplicaFiles::Role::kOther; }
     bool is_compared() const { return of->is_serving && of->role <= ReplicaFiles::Role::kInSync; }
-    const model::wire::Record* at(std::int64_t offset) const {
+    const StoredRecord* at(std::int64_t offset) const {
         return records.contains(offset) ? &records.at(offset) : nullptr;
     }
 };
 
-/// Returns false if bytes remain that are not a valid batch.
-bool read_segment(const std::string& content, StoredLog& log) {
-    auto batch = model::wire::BatchRange(std::as_bytes(std::span(content))).begin();
-    for (; batch != std::default_sentinel; ++batch) {
-        auto records = batch->records();
-        if (!records || !check_crc(*batch)) return false;
-        log.end = std::max(log.end, batch->next_offset().value());
-        for (model::wire::Record& record : *records) {
-            record.leader_epoch = batch->leader_epoch();
-            log.identities.emplace(identity(record));
-            log.records.insert_or_assign(record.offset.value(), record);
-        }
-    }
-    // With log.preallocate, a segment ends with zeros.
-    return content.find_first_not_of('\0', content.size() - batch.rest().size()) == content.npos;
-}
-
 StoredLog read_stored_log(const PartitionFiles& partition, const ReplicaFiles& replica) {
     StoredLog log{&replica, replica.error};
-    const auto concerns_other_topic = [&](const auto& file) {
-        return file.first == "partition.metadata" &&
-               file.second.find("topic_id: ") != std::string::npos &&
-               file.second.find(partition.topic_id) == std::string::npos;
-    };
-    if (!replica.files || std::ranges::any_of(*replica.files, concerns_other_topic)) {
+    const bool concerns_other_topic =
+        replica.topic_id && !partition.topic_id.empty() && replica.topic_id != partition.topic_id;
+    if (!replica.segments || concerns_other_topic) {
         if (log.is_compared() && log.error.empty()) log.error = "it has no folder for this topic";
         return log;
     }
     std::string torn;
     bool is_first = true;
-    for (const auto& [name, content] : *replica.files) {
-        if (name == "partition.metadata") continue;
+    for (const auto& [name, segment] : *replica.segments) {
         const std::int64_t base = std::atoll(name.c_str());
         if (std::exchange(is_first, false)) log.start = base;
-        log.end = std::max(log.end, base);
+        log.end = std::max({log.end, base, segment.end});
+        for (const StoredRecord& record : segment.records) {
+            log.identities.insert(record.identity);
+            log.records.insert_or_assign(record.offset, record);
+        }
         if (!torn.empty()) log.error = torn;
-        if (!read_segment(content, log)) torn = name + " has an invalid batch";
+        if (segment.is_torn) torn = name + " has an invalid batch";
     }
     // A JVM that is killed can leave half a batch at the end of its log, but not a committed one.
     if (!torn.empty() && log.end < partition.read_end) log.error = torn;
@@ -84,20 +60,17 @@ StoredLog read_stored_log(const PartitionFiles& partition, const ReplicaFiles& r
 }
 
 bool may_have_records(const ReplicaFiles& replica) {
-    const auto is_filled = [](const auto& file) {
-        return file.first != "partition.metadata" && !file.second.empty();
-    };
+    const auto is_filled = [](const auto& file) { return !file.second.is_empty; };
     return !replica.error.empty() ||
-           (replica.files && std::ranges::any_of(*replica.files, is_filled));
+           (replica.segments && std::ranges::any_of(*replica.segments, is_filled));
 }
 
 std::string holding(const StoredLog& log, std::int64_t offset) {
-    const model::wire::Record* record = log.at(offset);
+    const StoredRecord* record = log.at(offset);
     if (!record) return log.of->broker + " has no record";
-    return fmt::format(
-        "{} has {} from leader epoch {}", log.of->broker,
-        checkers::parse_send_value(identity(*record)) ? identity(*record) : "a record",
-        record->leader_epoch.value_or(model::LeaderEpoch(-1)).value());
+    return fmt::format("{} has {} from leader epoch {}", log.of->broker,
+                       parse_send_value(record->identity) ? record->identity : "a record",
+                       record->leader_epoch);
 }
 
 /// Returns the first offset at which `other` lacks a record of `one`, or has a different record.
@@ -133,14 +106,12 @@ void compare_replicas(const PartitionFiles& partition, std::vector<const StoredL
                                         partition.name, *at, found.observed);
             found.subjects = {{"records", partition.name, *at, *at + 1}};
             found.witness = {{partition.last_event, "violated here"}};
-            checkers::Violation violation{
-                checkers::Anomaly::kReplicaInvariant,
-                {.partition = partition.name, .offsets = checkers::Range::of(*at)},
-                partition.last_event,
-                describe_as(found)};
+            Violation violation{Anomaly::kReplicaInvariant,
+                                {.partition = partition.name, .offsets = Range::of(*at)},
+                                partition.last_event,
+                                describe_as(found)};
             if (partition.had_unclean_election)
-                violation.guarantee =
-                    checkers::not_guaranteed(partition.name + " had an unclean election");
+                violation.guarantee = not_guaranteed(partition.name + " had an unclean election");
             const bool is_short = *at >= other->end;
             findings.disagreements[is_short ? Property::kHighWatermark : Property::kLogMatching]
                 .push_back(std::move(violation));
@@ -156,9 +127,9 @@ FileFindings::Loss look_for_lost(const PartitionFiles& partition, const LossClai
         "still in the log of the leader, {}", "still on {}, which is in the ISR",
         "still on {}, which is an eligible leader replica", "still on {}, which is not in the ISR"};
     for (const StoredLog& log : logs) {
-        const model::wire::Record* record = log.at(claim.offset);
+        const StoredRecord* record = log.at(claim.offset);
         if (claim.offset < 0 ? !log.identities.contains(claim.record)
-                             : !record || identity(*record) != claim.record)
+                             : !record || record->identity != claim.record)
             continue;
         const auto place = fmt::runtime(kPlaces[static_cast<int>(log.of->role)]);
         return {partition.name, claim, fmt::format(place, log.of->broker), log.can_lead()};
@@ -173,22 +144,21 @@ FileFindings::Loss look_for_lost(const PartitionFiles& partition, const LossClai
 
 }  // namespace
 
-std::map<std::string, std::vector<LossClaim>> claims_of_loss(const checkers::RunState& run) {
-    const checkers::state::Ledger& ledger = run.ledger();
+std::map<std::string, std::vector<LossClaim>> claims_of_loss(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
     std::map<std::string, std::vector<LossClaim>> claims;
-    ledger.sends().for_each([&](checkers::state::SendRef ref) {
-        const checkers::state::Send send = ledger.sends().at(ref);
-        if (!send.ok() || send.partition == checkers::state::kNoNumber) return;
+    ledger.sends().for_each([&](state::SendRef ref) {
+        const state::Send send = ledger.sends().at(ref);
+        if (!send.ok() || send.partition == state::kNoNumber) return;
         // A record can be missing at its acknowledged offset although a retry has written it
         // elsewhere.
-        const auto reported = checkers::location_of(ledger, ref, send.partition, send.offset);
+        const auto reported = location_of(ledger, ref, send.partition, send.offset);
         const bool is_missing = send.offset >= 0 && !reported.survives && !reported.deleted &&
                                 ledger.record_index().final_read(send.partition);
         if (!is_missing && !ledger.record_index().is_lost(ref)) return;
-        if (checkers::may_survive_unread(ref, run)) return;
+        if (may_survive_unread(ref, run)) return;
         claims[ledger.partition_name(send.partition)].push_back(
-            {fmt::format("{}/{}", checkers::producer_of(ledger, ref), ref.number), send.offset,
-             ref});
+            {fmt::format("{}/{}", producer_of(ledger, ref), ref.number), send.offset, ref});
     });
     return claims;
 }
@@ -215,34 +185,18 @@ void examine(const PartitionFiles& partition, FileFindings& findings) {
         findings.losses.push_back(look_for_lost(partition, claim, logs));
 }
 
-std::vector<std::string> report_files(const FileFindings& findings, checkers::CheckerSet& checked,
-                                      checkers::OutsideEvidence& outside) {
+void report_files(const FileFindings& findings, CheckerSet& checked, OutsideEvidence& outside) {
     for (const auto& [property, violations] : findings.disagreements)
         outside.findings.push_back({.property = property, .violations = violations});
     if (!findings.unreadable.empty()) outside.unknowns.push_back(findings.unreadable.front());
-    std::map<std::string, std::int64_t> places;
     for (const FileFindings::Loss& each : findings.losses) {
         if (each.is_refuted) checked.on_found_in_files(each.claim.send, each.where);
-        places[each.where] += 1;
     }
     if (const auto* kept = sim::find_by(findings.losses, true, &FileFindings::Loss::is_refuted)) {
         outside.unknowns.push_back(
             fmt::format("record {} of {} was acknowledged and not read at the end; it is {}",
                         kept->claim.record, kept->partition, kept->where));
     }
-    std::vector<std::string> events;
-    for (const auto& [where, count] : places) {
-        events.push_back(fmt::format("{} {} {}", reports::count_of(count, "missing record"),
-                                     count == 1 ? "is" : "are", where));
-    }
-    if (findings.agreeing > 0)
-        events.push_back("the in-sync replicas agree in " +
-                         reports::count_of(findings.agreeing, "partition"));
-    std::vector<std::string> notes = findings.unreadable;
-    if (!events.empty())
-        notes.insert(notes.begin(),
-                     fmt::format("the segment files show that {}", fmt::join(events, "; ")));
-    return notes;
 }
 
-}  // namespace assize::scenarios::real
+}  // namespace assize::checkers::files

@@ -56,23 +56,16 @@ bool accepts_connections(const RealAddress& address) {
 }
 
 OnResponse watch_request(const std::shared_ptr<ClientJvm>& jvm, model::BrokerId broker,
-                         std::span<const std::byte> frame) {
-    namespace wire = model::wire;
-    wire::Reader body(wire::Bytes::copy_of(frame.subspan(wire::kFramePrefixSize)));
-    const auto header = wire::decode_request_header(body);
-    if (!header) return {};
-    SeenRequest seen{broker, *header, body};
-    if (header->api_key == wire::ApiKey::kMetadata) {
-        return seen.then<wire::MetadataResponse>([jvm](const auto& response) {
-            if (!response) return;
-            for (const auto& topic : response->topics) {
-                if (topic.name && !topic.topic_id.is_zero())
-                    jvm->topics[topic.topic_id] = *topic.name;
-            }
-        });
+                         const RequestFrame& request) {
+    if (!request.header()) return {};
+    if (request.header()->api_key == model::wire::ApiKey::kMetadata) {
+        return [jvm](const ResponseFrame& frame) {
+            if (const auto response = frame.as<model::wire::MetadataResponse>())
+                jvm->topics.add(*response);
+        };
     }
-    OnResponse of_producer = jvm->producer ? jvm->producer(seen) : nullptr;
-    return of_producer || !jvm->consumer ? of_producer : jvm->consumer(seen);
+    OnResponse of_producer = jvm->producer ? jvm->producer(broker, request) : nullptr;
+    return of_producer || !jvm->consumer ? of_producer : jvm->consumer(broker, request);
 }
 
 }  // namespace

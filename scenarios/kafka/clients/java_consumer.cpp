@@ -98,7 +98,7 @@ private:
     void begin_rebalance(std::string_view reason);
     void give_up(const std::vector<Partition>& partitions, bool are_lost);
     void move(const Partition& partition, model::Offset to, model::PositionReason reason);
-    OnResponse on_request(SeenRequest& seen);
+    OnResponse on_request(model::BrokerId, const RequestFrame& seen);
     /// Returns a function that ends the commit with the result for each partition.
     auto begin_commit(const Committed& offsets, std::int32_t generation);
     void emit(const auto& event) const {
@@ -295,7 +295,7 @@ JavaConsumer::Result<void> JavaConsumer::commit_sync(sim::Fiber& fiber, const Of
     return sim::Failure(done.error().error);
 }
 
-OnResponse JavaConsumer::on_request(SeenRequest& seen) {
+OnResponse JavaConsumer::on_request(model::BrokerId, const RequestFrame& seen) {
     namespace wire = model::wire;
     if (const auto join = seen.as<wire::JoinGroupRequest>())
         begin_rebalance(join->reason.value_or(""));
@@ -306,20 +306,22 @@ OnResponse JavaConsumer::on_request(SeenRequest& seen) {
     if (!request) return {};
     Committed offsets;
     for (const auto& topic : request->topics) {
+        const std::string name = jvm_->topics.of(topic.name, topic.topic_id);
         for (const auto& each : topic.partitions)
-            offsets[jvm_->partition_of(topic, each.partition_index)] = each.committed_offset;
+            offsets[{name, each.partition_index}] = each.committed_offset;
     }
-    return seen.then<wire::OffsetCommitResponse>(
-        [jvm = jvm_, end = begin_commit(offsets, request->generation_id_or_member_epoch)](
-            const auto& response) {
-            std::map<Partition, ErrorCode> errors;
-            for (const auto all = response.value_or(wire::OffsetCommitResponse());
-                 const auto& topic : all.topics) {
-                for (const auto& each : topic.partitions)
-                    errors[jvm->partition_of(topic, each.partition_index)] = each.error_code;
-            }
-            end(errors, ErrorCode::kRequestTimedOut);
-        });
+    return [jvm = jvm_, end = begin_commit(offsets, request->generation_id_or_member_epoch)](
+               const ResponseFrame& frame) {
+        std::map<Partition, ErrorCode> errors;
+        const auto response = frame.as<wire::OffsetCommitResponse>();
+        if (!response) return end(errors, ErrorCode::kRequestTimedOut);
+        for (const auto& topic : response->topics) {
+            const std::string name = jvm->topics.of(topic.name, topic.topic_id);
+            for (const auto& each : topic.partitions)
+                errors[{name, each.partition_index}] = each.error_code;
+        }
+        end(errors, ErrorCode::kRequestTimedOut);
+    };
 }
 
 }  // namespace

@@ -5,7 +5,6 @@
 
 #include "model/events/client.h"
 #include "model/events/transaction_client.h"
-#include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/produce.h"
 #include "model/wire/record_batch_view.h"
 #include "scenarios/kafka/clients/client_jvm.h"
@@ -70,7 +69,7 @@ private:
 
     void on_notice(sim::Fiber&, const std::string& name, DriverMessage& notice);
     void on_state(DriverMessage& notice);
-    OnResponse on_request(SeenRequest& seen);
+    OnResponse on_request(model::BrokerId broker, const RequestFrame& seen);
     std::shared_ptr<SeenBatch> on_batch(const std::string& partition, model::BrokerId broker,
                                         const model::wire::RecordBatchView& view);
     void on_failed_attempt(SeenBatch& batch, ErrorCode error);
@@ -176,46 +175,37 @@ void JavaProducer::on_state(DriverMessage& notice) {
 
 // --- The requests.
 
-OnResponse JavaProducer::on_request(SeenRequest& seen) {
+OnResponse JavaProducer::on_request(model::BrokerId broker, const RequestFrame& seen) {
     namespace wire = model::wire;
-    if (seen.header.api_key == wire::ApiKey::kEndTxn) {
+    if (seen.header()->api_key == wire::ApiKey::kEndTxn) {
         *endings_ += 1;
-        return seen.then<wire::EndTxnResponse>([this, alive = std::weak_ptr(endings_),
-                                                transaction = transaction_](const auto& response) {
-            if (alive.expired() || transaction != transaction_ || !response) return;
-            const ErrorCode error = response->error_code;
+        return [this, alive = std::weak_ptr(endings_),
+                transaction = transaction_](const ResponseFrame& response) {
+            if (alive.expired() || transaction != transaction_) return;
+            const ErrorCode error = response.first_error().value_or(ErrorCode::kNone);
             if (is_error(error) && !model::client::may_be_done_after(error)) *endings_ -= 1;
-        });
+        };
     }
     const auto request = seen.as<wire::ProduceRequest>();
     if (!request) return {};
-    std::vector<std::shared_ptr<SeenBatch>> batches;
-    for (const auto& topic : request->topic_data) {
-        for (const auto& data : topic.partition_data) {
-            const auto view = wire::first_batch(data.records.value().span());
-            batches.push_back(on_batch(to_string(jvm_->partition_of(topic, data.index)),
-                                       seen.broker, view.value()));
-        }
-    }
+    std::vector<std::pair<model::TopicPartition, std::shared_ptr<SeenBatch>>> batches;
+    for (const auto& [partition, view] : batches_in(*request, jvm_->topics))
+        batches.emplace_back(partition, on_batch(to_string(partition), broker, view));
     if (request->acks == 0) return {};
-    return seen.then<wire::ProduceResponse>(
-        [this, alive = std::weak_ptr(endings_), batches, sent = now()](const auto& response) {
-            if (alive.expired()) return;
-            // A timeout fails all requests of its connection. They arrive here oldest first.
-            if (!response && now() - sent >= config_.request_timeout) timed_out_at_ = now();
-            const ErrorCode of_loss =
-                timed_out_at_ == now() ? ErrorCode::kRequestTimedOut : ErrorCode::kNetworkException;
-            std::map<std::string, ErrorCode> errors;
-            for (const auto all = response.value_or(wire::ProduceResponse());
-                 const auto& topic : all.responses) {
-                for (const auto& each : topic.partition_responses)
-                    errors[to_string(jvm_->partition_of(topic, each.index))] = each.error_code;
-            }
-            for (const auto& batch : batches) {
-                const ErrorCode error = errors.try_emplace(batch->partition, of_loss).first->second;
-                if (is_error(error) && !batch->has_ended) on_failed_attempt(*batch, error);
-            }
-        });
+    return [this, alive = std::weak_ptr(endings_), batches,
+            sent = now()](const ResponseFrame& response) {
+        if (alive.expired()) return;
+        const auto results = produce_results_in(response, jvm_->topics);
+        // A timeout fails all requests of its connection. They arrive here oldest first.
+        if (!results && now() - sent >= config_.request_timeout) timed_out_at_ = now();
+        const ErrorCode of_loss =
+            timed_out_at_ == now() ? ErrorCode::kRequestTimedOut : ErrorCode::kNetworkException;
+        for (const auto& [partition, batch] : batches) {
+            const auto* result = results ? sim::lookup(*results, partition) : nullptr;
+            const ErrorCode error = result ? result->error : of_loss;
+            if (is_error(error) && !batch->has_ended) on_failed_attempt(*batch, error);
+        }
+    };
 }
 
 std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
@@ -241,12 +231,7 @@ std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
     batch->unrefuted += 1;
     model::ProducerBatchSent event{partition,  batch->number,     broker, batch->records,
                                    view.crc(), ++batch->attempts, acks_};
-    if (const auto stamp = view.producer(); stamp && stamp->base_sequence) {
-        event.producer_id = stamp->id.value();
-        event.producer_epoch = stamp->epoch.value();
-        event.base_sequence = stamp->base_sequence->value();
-    }
-    emit(event, sends);
+    emit(with_stamp_of(view, event), sends);
     // If a batch expires between its removal from the queue and its sending, the producer reports
     // it as failed, but still sends it (Sender.sendProducerData).
     if (open.empty() && acks_ != 0) {

@@ -3,6 +3,7 @@
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/offset_fetch.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/plan/kafka_release.h"
 
 namespace assize::scenarios::real {
@@ -36,10 +37,10 @@ void lower_request_version(const std::string& version, std::vector<std::byte>& f
         // The version follows the size of the frame and the API key.
         if (row.api != ApiKey::kOffsetFetch)
             return wire::store_big_endian(&frame[wire::kFramePrefixSize + 2], row.instead);
-        wire::Reader reader(wire::Bytes::copy_of(std::span(frame).subspan(wire::kFramePrefixSize)));
-        auto header = wire::decode_request_header(reader);
-        const auto request = wire::decode<wire::OffsetFetchRequest>(reader, row.sent);
-        if (!header || !request) return;
+        const RequestFrame sent(wire::Bytes::copy_of(frame));
+        const auto request = sent.as<wire::OffsetFetchRequest>();
+        if (!request) return;
+        auto header = sent.header();
         header->api_version = row.instead;
         frame = wire::encode_request(*header, *request);
     }

@@ -11,6 +11,7 @@
 
 #include "model/wire/frame.h"
 #include "scenarios/kafka/nodes/addresses.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "sim/native/supervisor/event_loop.h"
 #include "sim/network/error.h"
 
@@ -64,8 +65,10 @@ public:
         const wire::RequestHeader header{Request::kApiKey, version, ++calls_, "assize"};
         if (!send(fiber, wire::encode_request(header, request), deadline)) return std::nullopt;
         auto frame = receive_frame(fiber, deadline);
-        if (!frame || wire::peek_correlation_id(*frame) != calls_) return std::nullopt;
-        return wire::decode_response_frame<Response>(wire::Bytes(std::move(*frame)), version);
+        if (!frame) return std::nullopt;
+        const ResponseFrame response({Request::kApiKey, version, calls_},
+                                     wire::Bytes(std::move(*frame)));
+        return response.as<Response>();
     }
 
     /// True if the other side has closed or reset the connection, even if bytes are left to read.

@@ -11,48 +11,6 @@
 #include "model/rpc/message_events.h"
 #include "model/wire/big_endian.h"
 #include "model/wire/frame.h"
-#include "model/wire/messages/add_offsets_to_txn.h"
-#include "model/wire/messages/add_partitions_to_txn.h"
-#include "model/wire/messages/allocate_producer_ids.h"
-#include "model/wire/messages/alter_partition.h"
-#include "model/wire/messages/alter_partition_reassignments.h"
-#include "model/wire/messages/api_versions.h"
-#include "model/wire/messages/begin_quorum_epoch.h"
-#include "model/wire/messages/broker_heartbeat.h"
-#include "model/wire/messages/broker_registration.h"
-#include "model/wire/messages/consumer_group_heartbeat.h"
-#include "model/wire/messages/controlled_shutdown.h"
-#include "model/wire/messages/create_partitions.h"
-#include "model/wire/messages/create_topics.h"
-#include "model/wire/messages/delete_groups.h"
-#include "model/wire/messages/delete_records.h"
-#include "model/wire/messages/delete_topics.h"
-#include "model/wire/messages/elect_leaders.h"
-#include "model/wire/messages/end_quorum_epoch.h"
-#include "model/wire/messages/end_txn.h"
-#include "model/wire/messages/envelope.h"
-#include "model/wire/messages/fetch.h"
-#include "model/wire/messages/fetch_snapshot.h"
-#include "model/wire/messages/find_coordinator.h"
-#include "model/wire/messages/heartbeat.h"
-#include "model/wire/messages/incremental_alter_configs.h"
-#include "model/wire/messages/init_producer_id.h"
-#include "model/wire/messages/join_group.h"
-#include "model/wire/messages/leader_and_isr.h"
-#include "model/wire/messages/leave_group.h"
-#include "model/wire/messages/list_offsets.h"
-#include "model/wire/messages/metadata.h"
-#include "model/wire/messages/offset_commit.h"
-#include "model/wire/messages/offset_delete.h"
-#include "model/wire/messages/offset_fetch.h"
-#include "model/wire/messages/offset_for_leader_epoch.h"
-#include "model/wire/messages/produce.h"
-#include "model/wire/messages/stop_replica.h"
-#include "model/wire/messages/sync_group.h"
-#include "model/wire/messages/txn_offset_commit.h"
-#include "model/wire/messages/update_metadata.h"
-#include "model/wire/messages/vote.h"
-#include "model/wire/messages/write_txn_markers.h"
 #include "sim/sync/task_group.h"
 
 namespace assize::scenarios::real {
@@ -71,46 +29,9 @@ bool is_whole_frame(std::span<const std::byte> frame) {
                wire::load_big_endian<std::uint32_t>(frame.data());
 }
 
-template <class Response>
-wire::ErrorCode decode_first_error(std::span<const std::byte> frame, std::int16_t version) {
-    const auto response =
-        wire::decode_response_frame<Response>(wire::Bytes::copy_of(frame), version);
-    return response ? first_error(*response) : wire::ErrorCode::kNone;
-}
-
-template <class... Responses>
-wire::ErrorCode first_error_among(std::span<const std::byte> frame,
-                                  const wire::RequestPeek& asked) {
-    auto error = wire::ErrorCode::kNone;
-    ((error = Responses::kApiKey == asked.api_key
-                  ? decode_first_error<Responses>(frame, asked.api_version)
-                  : error),
-     ...);
-    return error;
-}
-
-wire::ErrorCode first_error_in(std::span<const std::byte> frame, const wire::RequestPeek& asked) {
-    using namespace model::wire;
-    return first_error_among<
-        AddOffsetsToTxnResponse, AddPartitionsToTxnResponse, AllocateProducerIdsResponse,
-        AlterPartitionResponse, AlterPartitionReassignmentsResponse, ApiVersionsResponse,
-        BeginQuorumEpochResponse, BrokerHeartbeatResponse, BrokerRegistrationResponse,
-        ConsumerGroupHeartbeatResponse, ControlledShutdownResponse, CreatePartitionsResponse,
-        CreateTopicsResponse, DeleteGroupsResponse, DeleteRecordsResponse, DeleteTopicsResponse,
-        ElectLeadersResponse, EndQuorumEpochResponse, EndTxnResponse, EnvelopeResponse,
-        FetchResponse, FetchSnapshotResponse, FindCoordinatorResponse, HeartbeatResponse,
-        IncrementalAlterConfigsResponse, InitProducerIdResponse, JoinGroupResponse,
-        LeaderAndIsrResponse, LeaveGroupResponse, ListOffsetsResponse, MetadataResponse,
-        OffsetCommitResponse, OffsetDeleteResponse, OffsetFetchResponse,
-        OffsetForLeaderEpochResponse, ProduceResponse, StopReplicaResponse, SyncGroupResponse,
-        TxnOffsetCommitResponse, UpdateMetadataResponse, VoteResponse, WriteTxnMarkersResponse>(
-        frame, asked);
-}
-
 }  // namespace
 
-/// Whether a response is decoded to find its first error. Decoding is skipped for the security
-/// APIs, and for APIs that only describe or list things.
+/// Whether a response is decoded to find its first error.
 enum class ErrorOfResponse : bool { kSkipped, kRead };
 
 /// Describes the frames of one Kafka connection, so that events can be emitted for them. Both
@@ -141,8 +62,10 @@ std::optional<model::rpc::Message> RelayedMessages::on_request(std::span<const s
     if (!asked || !is_whole_frame(frame)) return std::nullopt;
     if (unanswered_.size() == kMaxInFlight) unanswered_.pop_front();
     unanswered_.push_back(*asked);
-    if (OnResponse then = taps.on_request ? taps.on_request(frame) : nullptr)
-        watched_[asked->correlation_id] = std::move(then);
+    if (taps.on_request) {
+        if (OnResponse then = taps.on_request(RequestFrame(wire::Bytes::copy_of(frame))))
+            watched_[asked->correlation_id] = std::move(then);
+    }
     return model::rpc::Message{asked->api_key, model::MessageSide::kRequest, peer_,
                                asked->correlation_id, frame.size()};
 }
@@ -155,14 +78,11 @@ std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const 
     if (found == unanswered_.end()) return std::nullopt;
     const wire::RequestPeek asked = *found;
     unanswered_.erase(unanswered_.begin(), found + 1);
-    if (const auto watched = watched_.extract(*id)) watched.mapped()(frame);
-    return model::rpc::Message{
-        asked.api_key,
-        model::MessageSide::kResponse,
-        peer_,
-        *id,
-        frame.size(),
-        error == ErrorOfResponse::kRead ? first_error_in(frame, asked) : wire::ErrorCode::kNone};
+    const auto response = [&] { return ResponseFrame(asked, wire::Bytes::copy_of(frame)); };
+    if (const auto watched = watched_.extract(*id)) watched.mapped()(response());
+    const auto code = error == ErrorOfResponse::kRead ? response().first_error() : std::nullopt;
+    return model::rpc::Message{asked.api_key, model::MessageSide::kResponse,        peer_, *id,
+                               frame.size(),  code.value_or(wire::ErrorCode::kNone)};
 }
 
 namespace {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/kafka/proxy/real_socket.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "sim/network/connection.h"
 
 namespace assize::scenarios::real {
@@ -28,15 +29,15 @@ inline Relayed relayed_as(Service service, Relayed with_kafka) {
     return service == Service::kZooKeeperClient ? Relayed::kFrames : with_kafka;
 }
 
-/// Receives the frame of a response. The frame is empty if the connection has ended first.
-using OnResponse = std::function<void(std::span<const std::byte>)>;
+/// Receives a response. The response is lost if the connection has ended first.
+using OnResponse = std::function<void(const ResponseFrame&)>;
 
 /// Functions that look at the frames of a connection. Each of them may be empty.
 struct RelayTaps {
     /// Receives the first frame that is sent to the real process.
     std::function<void(std::span<const std::byte>)> on_first_frame = {};
     /// Receives each whole request of a Kafka client. The result may be empty.
-    std::function<OnResponse(std::span<const std::byte>)> on_request = {};
+    std::function<OnResponse(const RequestFrame&)> on_request = {};
     /// May change a whole request before a Kafka server gets it.
     std::function<void(std::vector<std::byte>&)> rewrite_request = {};
 };

@@ -132,7 +132,7 @@ std::vector<GroupOffset> offsets_in(const model::group::CommittedOffsets::Offset
 
 void add_lag(GroupOffset& offset, const ClusterStatus& cluster) {
     const std::int64_t committed = offset.committed.value();
-    const auto partitions = cluster.partitions_of(offset.partition.topic);
+    const auto partitions = checkers::app::partitions_in(cluster.topics, offset.partition.topic);
     const auto index = static_cast<std::size_t>(offset.partition.partition);
     if (!model::is_possible_offset(committed) || index >= partitions.size()) return;
     if (const auto end = partitions[index].high_watermark) offset.lag = end->value() - committed;
@@ -298,12 +298,6 @@ ClusterStatus read_status(const World& world, Viewpoint viewpoint) {
         for (GroupOffset& each : group.offsets) add_lag(each, status);
     }
     return status;
-}
-
-std::span<const PartitionStatus> ClusterStatus::partitions_of(const std::string& topic) const {
-    const auto found = std::ranges::lower_bound(topics, topic, {}, &TopicStatus::name);
-    if (found == topics.end() || found->name != topic) return {};
-    return found->partitions;
 }
 
 std::vector<BlockedLink> read_blocked_links(const World& world) {

@@ -3,11 +3,11 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "checkers/app/observed_cluster.h"
 #include "model/config/parse.h"
 #include "model/metadata/image.h"
 #include "model/metadata/registration.h"
@@ -63,28 +63,16 @@ private:
     model::metadata::MetadataImage image_;
 };
 
-/// A node or a client.
-struct ProcessStatus {
-    std::string name;
-    /// One of "up", "paused", "down" and "without_power". A broker can also be "starting" or
-    /// "stopping".
-    std::string_view state;
-};
+using checkers::app::GroupOffset;
+using checkers::app::GroupStatus;
+using checkers::app::MemberStatus;
+using checkers::app::NodeStatus;
+using checkers::app::PartitionStatus;
+using checkers::app::ProcessStatus;
+using checkers::app::TopicStatus;
 
 struct ClientStatus : ProcessStatus {
     std::optional<std::string> acks = {};  // "0", "1" or "all". Set only for a simulated producer.
-};
-
-struct NodeStatus : ProcessStatus {
-    std::optional<model::BrokerId> id = {};    // Empty for a ZooKeeper server.
-    std::vector<std::string_view> roles = {};  // "broker", "controller", "zookeeper".
-    std::optional<std::string> rack = {};
-    std::optional<std::string> address = {};  // The address that real clients connect to.
-    /// True if the broker is fenced or not registered. The value is std::nullopt if the node is not
-    /// a broker, or if no metadata is available.
-    std::optional<bool> fenced = {};
-    bool is_active_controller = false;
-    bool is_zookeeper_leader = false;
 };
 
 /// One direction of a link on which no packet arrives.
@@ -92,56 +80,6 @@ struct BlockedLink {
     std::string from;
     std::string to;
     std::string_view state;  // "cut" or "stalled".
-};
-
-struct PartitionStatus {
-    std::int32_t index;
-    std::optional<model::BrokerId> leader;
-    model::LeaderEpoch leader_epoch;
-    model::metadata::BrokerIds replicas;
-    model::metadata::BrokerIds isr;
-    model::metadata::BrokerIds elr;
-    // The offsets of the leader's log. They are empty unless the leader is running and knows that
-    // it is the leader.
-    std::optional<model::Offset> log_start = {};
-    std::optional<model::Offset> high_watermark = {};
-    std::optional<model::Offset> last_stable_offset = {};
-    /// The log end offset for each entry of `replicas`. An offset is empty if the broker is down or
-    /// has no log for the partition.
-    std::vector<std::optional<model::Offset>> log_ends = {};
-};
-
-struct TopicStatus {
-    std::string name;
-    model::config::Settings settings;  // Only the settings that are set on the topic itself.
-    /// The effective value, which may be inherited from the broker. It is read from a replica.
-    std::optional<std::int32_t> min_insync_replicas = {};
-    std::vector<PartitionStatus> partitions = {};
-};
-
-struct MemberStatus {
-    std::string id;
-    std::string client_id;
-    std::vector<model::TopicPartition> assignment = {};
-    std::vector<std::string> topics = {};  // The subscription. Known if the group is stable.
-};
-
-struct GroupOffset {
-    model::TopicPartition partition;
-    model::Offset committed;
-    /// The high watermark minus `committed`. The lag is negative if consumed records have been
-    /// lost. It is not set if the high watermark is unknown, or if model::is_possible_offset()
-    /// rejects `committed`.
-    std::optional<std::int64_t> lag = {};
-};
-
-struct GroupStatus {
-    std::string name;
-    std::string protocol;  // "classic" or "consumer".
-    std::string state;     // Kafka's name for the state, such as "Stable".
-    model::BrokerId coordinator;
-    std::vector<MemberStatus> members = {};
-    std::vector<GroupOffset> offsets = {};  // Ordered by partition.
 };
 
 /// A transaction that is ongoing, or whose markers are being written.
@@ -171,9 +109,6 @@ struct ClusterStatus {
     std::vector<TopicStatus> topics = {};
     std::vector<GroupStatus> groups = {};
     std::vector<TransactionStatus> transactions = {};
-
-    /// Returns the partitions of a topic, or no partitions if the topic does not exist.
-    std::span<const PartitionStatus> partitions_of(const std::string& topic) const;
 };
 
 // Returns the current state of the cluster. This function and the one below do not affect the

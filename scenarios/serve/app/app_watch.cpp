@@ -157,7 +157,7 @@ bool owes_results(const RealClients& clients, const AppPosition& position) {
 std::string lack_of_app(const RealClients& clients) {
     constexpr std::size_t kMaxNamed = 3;
     const Plan& plan = clients.world().plan();
-    const ClusterObservation& cluster = clients.recorder().activity().cluster(clients.world());
+    const ClusterObservation& cluster = clients.observation();
     AppPosition position = position_of_app(clients, cluster.status);
     std::vector<std::string> parts;
     for (auto& [what, partitions] : position.lacks) {
@@ -187,7 +187,7 @@ std::optional<Input> AppWatch::look() {
         return Application::input_of({kFailed, false});
 
     const ClientActivity& activity = clients_.recorder().activity();
-    const ClusterObservation& cluster = activity.cluster(world);
+    const ClusterObservation& cluster = clients_.observation();
     const monitor::ClusterStatus& status = cluster.status;
     const AppPosition position = position_of_app(clients_, status);
     const bool has_all_input = clients_.has_fed_all();

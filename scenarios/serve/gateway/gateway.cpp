@@ -8,6 +8,7 @@
 #include "model/rpc/message_events.h"
 #include "model/rpc/tls.h"
 #include "model/zookeeper/jute.h"
+#include "scenarios/serve/app/record_identity.h"
 #include "scenarios/serve/recorder/missing_features.h"
 #include "sim/network/events.h"
 #include "sim/network/network.h"
@@ -23,6 +24,11 @@ namespace {
 constexpr sim::Duration kLinger = sim::Duration::seconds(10);
 /// The maximum number of connections, including closed connections that still linger.
 constexpr std::size_t kLinksMax = 4'096;
+
+checkers::app::RejectedRequests::Header rejected_header(const model::wire::RequestHeader& header) {
+    const std::string client = header.client_id.value_or("");
+    return {client, printable_identity(client), real::api_of(header), header.api_version};
+}
 
 model::rpc::Message message_of(const model::wire::RequestHeader& header, model::MessageSide side,
                                const ServedListener& listener, std::size_t bytes) {
@@ -71,7 +77,7 @@ void Gateway::on_event(const sim::Event& event) {
 void Gateway::note_rejection(const model::RequestRejected& rejection, sim::EventId event) {
     const auto is_about = [&](const std::shared_ptr<Request>& request) {
         const auto& header = request->exchange.header;
-        return header && rejected_.on_rejected(*header, rejection, event);
+        return header && rejected_.on_rejected(rejected_header(*header), rejection, event);
     };
     for (const auto& [socket, link] : links_) {
         if (!link.last_sent || link.source != sim::Address{rejection.peer, rejection.peer_port})
@@ -171,7 +177,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     std::optional<std::string> missing;
     if (exchange->header && !world_.plan().on) {
         missing =
-            feature_missing_in_model(world_.plan().cluster.release(), *exchange->header, frame);
+            feature_missing_in_model(world_.plan().cluster.release(), real::RequestFrame(frame));
     }
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});
@@ -265,7 +271,8 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         if (!exchange.header) continue;
         if (request->missing_feature) {
             const sim::EventId sending(simulation().trace().size() + 1);  // The next event.
-            rejected_.on_missing_feature(*exchange.header, *request->missing_feature, sending);
+            rejected_.on_missing_feature(rejected_header(*exchange.header),
+                                         *request->missing_feature, sending);
         }
         const auto side = model::MessageSide::kRequest;
         emit_sent(exchange.client,
@@ -300,7 +307,7 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
     emit_received(exchange.client, message_of(*exchange.header, side, *link.listener, frame.size()),
                   message);
     recorder_.on_response(exchange, frame);
-    rejected_.on_response(*exchange.header);
+    rejected_.on_response(exchange.header->client_id, exchange.note.api);
 }
 
 }  // namespace assize::scenarios::serve

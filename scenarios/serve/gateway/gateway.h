@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/rejected_requests.h"
 #include "scenarios/run/target/world.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 #include "scenarios/serve/recorder/recorder.h"
-#include "scenarios/serve/recorder/rejected_requests.h"
 #include "sim/network/connection.h"
 
 namespace assize::scenarios::serve {
@@ -78,7 +78,7 @@ public:
     /// These methods return the number of requests and of dropped connections so far.
     std::int64_t requests() const { return requests_; }
     std::int64_t dropped() const { return dropped_; }
-    const RejectedRequests& rejected() const { return rejected_; }
+    const checkers::app::RejectedRequests& rejected() const { return rejected_; }
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
@@ -132,7 +132,7 @@ private:
     std::map<SocketId, Link> links_;  // A fiber of process_ removes each link when it ends.
     std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
-    RejectedRequests rejected_;
+    checkers::app::RejectedRequests rejected_;
     std::int64_t requests_ = 0;
     std::int64_t dropped_ = 0;
     bool ended_ = false;

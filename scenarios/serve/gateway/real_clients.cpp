@@ -15,6 +15,7 @@
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
+#include "scenarios/run/target/recovery_check.h"
 #include "scenarios/run/target/world.h"
 #include "scenarios/run/workloads/workloads.h"
 #include "scenarios/serve/app/app_watch.h"
@@ -62,7 +63,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
         listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});
     }
-    TopicNames names;
+    real::TopicNames names;
     if (const auto* image = world.cluster().image()) {
         for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
     }
@@ -105,7 +106,7 @@ void RealClients::run_until(sim::Instant limit) {
     note_topics();
     if (limit - observed_at_ >= kObserveEvery || !is_open()) {
         observed_at_ = limit;
-        recorder_->activity().observe(*world_);
+        observe_activity();
         if (world_->plan().on) note_polled_settings();
     }
     if (!is_open()) recorder_->activity().finish();
@@ -136,7 +137,7 @@ bool RealClients::has_fed_all() const {
 void RealClients::obey(const Input& command) {
     if (command.kind == Input::Kind::kStop) {
         using enum ClientProgress::Command;
-        recorder_->activity().observe(*world_);
+        observe_activity();
         return recorder_->activity().progress().stop(command.at,
                                                      sim::Duration::milliseconds(command.socket),
                                                      command.detail == 1 ? kRuns : kNone);
@@ -241,7 +242,7 @@ void RealClients::note_topics() {
 
 /// Gives the checkers the settings of the clients' topics, which real nodes report later.
 void RealClients::note_polled_settings() {
-    for (const monitor::TopicStatus& each : recorder_->activity().cluster(*world_).status.topics) {
+    for (const monitor::TopicStatus& each : observation().status.topics) {
         const auto topic = topics_.find(each.name);
         if (topic == topics_.end() || each.settings.empty() || !topic->second.config.empty())
             continue;
@@ -262,6 +263,28 @@ std::optional<std::string> RealClients::address_of(const std::string& node) cons
         }
     }
     return std::nullopt;
+}
+
+const ClusterObservation& RealClients::observation() const {
+    const sim::Instant now = world_->simulation().now();
+    const sim::EventId event(world_->simulation().trace().size());
+    if (!observation_ || observation_->status.now != now || observation_->event != event) {
+        const RecoveryCheck recovery(*world_, {world_->nodes().begin(), world_->nodes().end()});
+        observation_ =
+            ClusterObservation{monitor::read_status(*world_), recovery.is_whole(), event};
+    }
+    return *observation_;
+}
+
+void RealClients::observe_activity() {
+    if (recorder_->activity().is_finished()) return;
+    const ClusterObservation& seen = observation();
+    recorder_->activity().observe({.nodes = seen.status.nodes,
+                                   .topics = seen.status.topics,
+                                   .groups = seen.status.groups,
+                                   .is_whole = seen.is_whole,
+                                   .is_polled = world_->plan().on.has_value()},
+                                  world_->simulation().now());
 }
 
 void RealClients::check_requests(checkers::OutsideEvidence& outside) const {

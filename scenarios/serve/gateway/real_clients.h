@@ -10,12 +10,20 @@
 #include "scenarios/plan/scenario.h"
 #include "scenarios/plan/topic_plan.h"
 #include "scenarios/run/fault_driver.h"
+#include "scenarios/run/monitor/cluster_status.h"
 #include "scenarios/run/target/external_clients.h"
 #include "scenarios/serve/app/app_evidence.h"
 #include "scenarios/serve/app/application.h"
 #include "scenarios/serve/gateway/input_source.h"
 
 namespace assize::scenarios::serve {
+
+/// The state of the cluster at one point of the trace.
+struct ClusterObservation {
+    monitor::ClusterStatus status;
+    bool is_whole;  // See RecoveryCheck::is_whole().
+    sim::EventId event;
+};
 
 /// Brings real clients and the user's commands into one run, either live or from a recording. See
 /// RunOptions::external_clients.
@@ -54,6 +62,10 @@ public:
 
     World& world() const { return *world_; }
     const FaultDriver& fault_driver() const { return *faults_; }
+    /// Returns the current state of the cluster. All callers at the same point of the trace share
+    /// one observation.
+    /// Requires: the caller is not a fiber.
+    const ClusterObservation& observation() const;
     /// Returns true once the plan's producers have nothing more to send.
     bool has_fed_all() const;
     /// Returns a scenario with the topics and other names that a new fault may currently refer to.
@@ -62,7 +74,7 @@ public:
     // --- These methods may be called while is_open() is true, or after a run that has a verdict.
 
     const Recorder& recorder() const { return *recorder_; }
-    const RejectedRequests& rejected() const { return gateway_->rejected(); }
+    const checkers::app::RejectedRequests& rejected() const { return gateway_->rejected(); }
     const AppEvidence& evidence() const { return *evidence_; }
     /// Returns null if the plan has no application.
     const Application* application() const { return application_.get(); }
@@ -79,6 +91,7 @@ private:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
     void obey(const Input& command);
+    void observe_activity();
     void note_topics();
     void note_polled_settings();
     void add_activity(checkers::OutsideEvidence& outside) const;
@@ -99,6 +112,7 @@ private:
     std::map<std::string, TopicPlan> topics_;
     /// The end offset of the metadata when topics_ was last updated.
     model::Offset metadata_end_{0};
+    mutable std::optional<ClusterObservation> observation_;
     /// The time of the last call of ClientActivity::observe().
     sim::Instant observed_at_ = sim::Instant::origin();
     sim::Instant began_ = sim::Instant::origin();

@@ -3,7 +3,6 @@
 #include <array>
 #include <string_view>
 
-#include "model/wire/message.h"
 #include "model/wire/messages/alter_configs.h"
 #include "model/wire/messages/create_topics.h"
 #include "model/wire/messages/incremental_alter_configs.h"
@@ -20,12 +19,9 @@ constexpr std::array<std::string_view, 3> kRemovedTopicKeys{"message.downconvers
 
 /// `resources` is the request's list of topics or other resources with settings.
 template <class Request, class List>
-std::optional<std::string> removed_key_in(const model::wire::Bytes& frame,
+std::optional<std::string> removed_key_in(const real::RequestFrame& frame,
                                           List Request::* resources) {
-    const model::wire::Bytes content = frame.slice(model::wire::kFramePrefixSize);
-    model::wire::Reader reader(content);
-    const std::int16_t version = model::wire::decode_request_header(reader)->api_version;
-    const auto request = model::wire::decode<Request>(reader, version);
+    const auto request = frame.as<Request>();
     if (!request) return std::nullopt;
     for (const auto& resource : (*request).*resources) {
         for (const auto& config : resource.configs) {
@@ -38,12 +34,11 @@ std::optional<std::string> removed_key_in(const model::wire::Bytes& frame,
 }  // namespace
 
 std::optional<std::string> feature_missing_in_model(model::config::Release release,
-                                                    const model::wire::RequestHeader& header,
-                                                    const model::wire::Bytes& frame) {
+                                                    const real::RequestFrame& frame) {
     using enum model::wire::ApiKey;
-    if (header.api_key == kAlterReplicaLogDirs) return "moves between log directories";
+    if (frame.header()->api_key == kAlterReplicaLogDirs) return "moves between log directories";
     if (release != model::config::Release::k3_9) return std::nullopt;
-    switch (header.api_key) {
+    switch (frame.header()->api_key) {
         case kAlterClientQuotas: return "client quotas";
         case kAlterUserScramCredentials: return "SCRAM credentials";
         case kCreateTopics: return removed_key_in(frame, &model::wire::CreateTopicsRequest::topics);

@@ -4,16 +4,14 @@
 #include <string>
 
 #include "model/config/release.h"
-#include "model/wire/bytes.h"
-#include "model/wire/frame.h"
+#include "scenarios/kafka/traffic/frames.h"
 
 namespace assize::scenarios::serve {
 
 /// Returns the feature that a request needs, such as "client quotas", if this release of Kafka has
 /// that feature and its model does not. The model responds to such a request with an error.
-/// Requires: `frame` is a whole request with its size prefix, and `header` is its header.
+/// Requires: the header of `frame` is valid.
 std::optional<std::string> feature_missing_in_model(model::config::Release release,
-                                                    const model::wire::RequestHeader& header,
-                                                    const model::wire::Bytes& frame);
+                                                    const real::RequestFrame& frame);
 
 }  // namespace assize::scenarios::serve

@@ -8,11 +8,13 @@
 
 #include "checkers/core/run_config.h"
 #include "model/wire/messages/fetch.h"
-#include "scenarios/serve/recorder/reading_account.h"
+#include "scenarios/kafka/traffic/contents.h"
 #include "scenarios/serve/recorder/record_names.h"
 #include "sim/process.h"
 
 namespace assize::scenarios::serve {
+
+using checkers::app::FetchedRange;
 
 /// Represents all real consumers that have the same client id and isolation level. The records in a
 /// Fetch response count as delivered, except for the records that a correct client drops. If a
@@ -22,7 +24,7 @@ class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.
     ObservedConsumer(sim::Incarnation incarnation, checkers::ConsumerSetup setup,
-                     const RecordNames& names, const TopicNames& topics)
+                     const RecordNames& names, const real::TopicNames& topics)
         : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
     /// Records a fetch, and returns a list of offset ranges. The list starts with the requested
@@ -56,7 +58,7 @@ private:
     sim::Incarnation incarnation_;
     checkers::ConsumerSetup setup_;
     const RecordNames& names_;
-    const TopicNames& topics_;
+    const real::TopicNames& topics_;
     /// The requested offsets of each fetch session. They are stored because incremental requests
     /// omit the offsets that have not changed (KIP-227).
     std::map<std::pair<model::BrokerId, std::int32_t>, Positions> asked_;

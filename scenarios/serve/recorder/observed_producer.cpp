@@ -9,6 +9,7 @@
 #include "model/events/transaction_client.h"
 #include "model/wire/record_batch.h"
 #include "model/wire/record_batch_builder.h"
+#include "scenarios/kafka/traffic/contents.h"
 #include "sim/host.h"
 #include "sim/simulation.h"
 
@@ -152,12 +153,7 @@ const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& part
                                    .crc = view.crc(),
                                    .attempt = ++batch.attempts,
                                    .acks = acks()};
-    if (const auto stamp = view.producer(); stamp && stamp->base_sequence) {
-        event.producer_id = stamp->id.value();
-        event.producer_epoch = stamp->epoch.value();
-        event.base_sequence = stamp->base_sequence->value();
-    }
-    emit(event, batch);
+    emit(real::with_stamp_of(view, event), batch);
     return batch;
 }
 

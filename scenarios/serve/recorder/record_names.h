@@ -147,22 +147,4 @@ private:
     std::map<std::string, std::size_t> topics_;
 };
 
-/// Maps the ids of all topics that ever existed to their names. Newer request versions identify
-/// topics by id.
-class TopicNames {
-public:
-    void add(const std::string& id, const std::string& name) { names_[id] = name; }
-
-    /// Returns the name of the topic that a message identifies by name or by id. Returns an empty
-    /// string if the id is unknown.
-    std::string of(const std::string& name, const model::Uuid& id) const {
-        if (id.is_zero()) return name;
-        const auto found = names_.find(to_string(id));
-        return found == names_.end() ? std::string() : found->second;
-    }
-
-private:
-    std::map<std::string, std::string> names_;
-};
-
 }  // namespace assize::scenarios::serve

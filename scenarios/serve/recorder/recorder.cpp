@@ -3,8 +3,6 @@
 #include <algorithm>
 
 #include "model/events/controller.h"
-#include "model/metadata/topic_name.h"
-#include "model/wire/message.h"
 #include "model/wire/messages/api_versions.h"
 #include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/list_offsets.h"
@@ -23,18 +21,10 @@ constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;
 constexpr std::int16_t kFirstProduceOfVersion2 = 12;
 
-/// Returns the first batch in `records`. Returns std::nullopt if that batch is missing, is corrupt,
-/// or is a control batch.
-std::optional<wire::RecordBatchView> valid_batch_in(const std::optional<wire::Bytes>& records) {
-    if (!records) return std::nullopt;
-    const auto batch = wire::first_batch(records->span());
-    if (!batch || batch->is_control() || !check_crc(*batch)) return std::nullopt;
-    return *batch;
-}
-
 }  // namespace
 
-Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list)
+Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, real::TopicNames topics,
+                   SendList list)
     : trace_(host.simulation().trace()),
       setup_(setup),
       processes_(host),
@@ -65,25 +55,20 @@ void Recorder::on_event(const sim::Event& event) {
 sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
                                                        std::span<std::byte> frame,
                                                        std::uint32_t socket, std::int32_t copy) {
-    using wire::ApiKey;
-    frame = frame.subspan(wire::kFramePrefixSize);
     const auto bytes = wire::Bytes::copy_of(frame);
-    wire::Reader reader(bytes);
-    const auto header = wire::decode_request_header(reader);
+    const real::RequestFrame sent(bytes);
+    const auto& header = sent.header();
     Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
     if (!header) return exchange;
     exchange.header = *header;
-    exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket}, *header,
-                                         reader, simulation_.now());
-    if (header->api_key == ApiKey::kApiVersions) {
-        if (const auto hello = wire::decode<wire::ApiVersionsRequest>(reader, header->api_version))
-            processes_.on_software(header->client_id.value_or(""), *hello);
-    }
-    if (header->api_key == ApiKey::kFetch) on_fetch(exchange, reader);
-    if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
-    if (header->api_key != ApiKey::kProduce) return exchange;
+    exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket},
+                                         content_of(sent), simulation_.now());
+    if (const auto hello = sent.as<wire::ApiVersionsRequest>())
+        processes_.on_software(header->client_id.value_or(""), *hello);
+    on_fetch(exchange, sent);
+    on_end_txn(exchange, sent);
 
-    const auto request = wire::decode<wire::ProduceRequest>(reader, header->api_version);
+    const auto request = sent.as<wire::ProduceRequest>();
     if (!request || request->acks < -1 || request->acks > 1) return exchange;
     exchange.note.transactional_id = request->transactional_id.value_or("");
     if (const Status taken = on_produce(exchange, *request, bytes, frame); !taken) {
@@ -108,16 +93,10 @@ Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceReq
     // If a partition is listed twice, the broker uses only the partition's last batch.
     std::map<model::TopicPartition, wire::RecordBatchView> batches;
     std::int64_t count = 0;
-    for (const auto& topic : request.topic_data) {
-        const std::string name = topics_.of(topic.name, topic.topic_id);
-        if (!model::metadata::is_valid_topic_name(name)) continue;
-        if (!is_checked_topic(name)) continue;
-        for (const auto& data : topic.partition_data) {
-            const auto batch = valid_batch_in(data.records);
-            if (!batch || data.index < 0) continue;
-            batches.insert_or_assign({name, data.index}, *batch);
-            count += batch->record_count();
-        }
+    for (const auto& [partition, batch] : batches_in(request, topics_)) {
+        if (!is_checked_topic(partition.topic)) continue;
+        batches.insert_or_assign(partition, batch);
+        count += batch.record_count();
     }
     if (count > kRecordsInRequestMax) return sim::Failure(DropReason::kTooManyRecords);
     records_ += count;
@@ -166,8 +145,8 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
     return known;
 }
 
-void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
-    auto request = wire::decode<wire::FetchRequest>(body, exchange.header->api_version);
+void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {
+    auto request = frame.as<wire::FetchRequest>();
     // Ignore fetches of replicas, and of clients that pose as replicas, because they also receive
     // uncommitted records.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
@@ -189,8 +168,8 @@ void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
     exchange.fetch = std::move(*request);
 }
 
-void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
-    const auto request = wire::decode<wire::EndTxnRequest>(body, exchange.header->api_version);
+void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
+    const auto request = frame.as<wire::EndTxnRequest>();
     if (!request) return;
     // If the client uses an old version of EndTxn, check only the guarantees of transaction version
     // 1. The client does not get the guarantees of version 2 (KIP-890), even if the cluster
@@ -214,17 +193,19 @@ void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
 // --- Responses.
 
 void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
-    if (!exchange.header || frame.size() < wire::kFramePrefixSize) return on_lost(exchange);
+    if (!exchange.header) return on_lost(exchange);
     const wire::RequestHeader& asked = *exchange.header;
-    const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
-    wire::Reader reader(content);
-    const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
-    if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
-    activity_.on_response(exchange.note, asked, reader, simulation_.now());
-    on_lookup(exchange, reader);
+    const real::ResponseFrame received({asked.api_key, asked.api_version, asked.correlation_id},
+                                       frame);
+    if (asked.api_key == wire::ApiKey::kProduce) return on_produced(exchange, received);
+    if (!exchange.note.transactional_id.empty()) {
+        if (const auto error = received.first_error())
+            activity_.on_response(exchange.note, real::response_error(*error), simulation_.now());
+    }
+    on_lookup(exchange, received);
 
     if (exchange.consumer) {
-        const auto response = wire::decode<wire::FetchResponse>(reader, asked.api_version);
+        const auto response = received.as<wire::FetchResponse>();
         if (!response) return;
         const auto ranges =
             exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
@@ -232,39 +213,27 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
         for (const FetchedRange& each : ranges) {
             if (each.has_failed) note(Reported::kFetchFailed, exchange, each.partition, each.from);
         }
-    } else if (exchange.transactions) {
-        const auto response = wire::decode<wire::EndTxnResponse>(reader, asked.api_version);
-        if (!response || is_error(response->error_code)) return;
+    } else if (exchange.transactions && received.first_error() == wire::ErrorCode::kNone) {
         exchange.transactions->on_ended(exchange.ending);
-    } else if (!exchange.attempts.empty()) {
-        const auto response = wire::decode<wire::ProduceResponse>(reader, asked.api_version);
-        if (!response) return on_lost(exchange);
-        on_produced(exchange, *response);
     }
 }
 
 /// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.
-void Recorder::on_lookup(const Exchange& exchange, wire::Reader body) {
+void Recorder::on_lookup(const Exchange& exchange, const real::ResponseFrame& frame) {
     const auto note_all = [&](const auto& response, Reported kind, auto value) {
         if (!response) return;
         for (const auto& topic : response->topics) {
             const std::string name = std::optional<std::string>(topic.name).value_or("");
-            if constexpr (requires { topic.topic_id; }) {
-                if (!name.empty()) topics_.add(to_string(topic.topic_id), name);
-            }
             for (const auto& each : topic.partitions)
                 note(kind, exchange, name + "-" + std::to_string(each.partition_index),
                      each.*value);
         }
     };
-    const std::int16_t version = exchange.header->api_version;
-    if (exchange.header->api_key == wire::ApiKey::kMetadata) {
-        note_all(wire::decode<wire::MetadataResponse>(body, version), Reported::kLeader,
-                 &wire::MetadataResponse::Topic::Partition::leader_id);
-    } else if (exchange.header->api_key == wire::ApiKey::kListOffsets) {
-        note_all(wire::decode<wire::ListOffsetsResponse>(body, version), Reported::kOffset,
-                 &wire::ListOffsetsResponse::Topic::Partition::offset);
-    }
+    const auto metadata = frame.as<wire::MetadataResponse>();
+    if (metadata) topics_.add(*metadata);
+    note_all(metadata, Reported::kLeader, &wire::MetadataResponse::Topic::Partition::leader_id);
+    note_all(frame.as<wire::ListOffsetsResponse>(), Reported::kOffset,
+             &wire::ListOffsetsResponse::Topic::Partition::offset);
 }
 
 void Recorder::note(Reported kind, const Exchange& exchange, std::string partition,
@@ -274,16 +243,12 @@ void Recorder::note(Reported kind, const Exchange& exchange, std::string partiti
                            {value, {simulation_.now(), sim::EventId(trace_.size())}});
 }
 
-void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse& response) {
-    using Result = wire::ProduceResponse::Response::PartitionResponse;
-    std::map<model::TopicPartition, const Result*> results;
-    for (const auto& topic : response.responses) {
-        const std::string name = topics_.of(topic.name, topic.topic_id);
-        for (const Result& each : topic.partition_responses) results[{name, each.index}] = &each;
-    }
+void Recorder::on_produced(const Exchange& exchange, const real::ResponseFrame& frame) {
+    if (exchange.attempts.empty()) return;
+    const auto results = produce_results_in(frame, topics_);
     for (const auto& [producer, batch] : exchange.attempts) {
-        const Result* result = results[batch->partition];
-        const auto error = result ? result->error_code : wire::ErrorCode::kNetworkException;
+        const auto* result = results ? sim::lookup(*results, batch->partition) : nullptr;
+        const auto error = result ? result->error : wire::ErrorCode::kNetworkException;
         const std::int64_t before = producer->acknowledged();
         if (!result || is_error(error)) {
             producer->on_failed(*batch, to_string(error));
@@ -295,8 +260,8 @@ void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse
         }
         activity_.on_produced(
             exchange.note,
-            {to_string(batch->partition), error, producer->acknowledged() - before,
-             producer->setup().enable_idempotence},
+            {to_string(batch->partition), real::response_error(error),
+             producer->acknowledged() - before, producer->setup().enable_idempotence},
             simulation_.now());
     }
 }

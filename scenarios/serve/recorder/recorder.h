@@ -12,17 +12,20 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/client_activity.h"
 #include "checkers/app/protocol_history.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/produce.h"
 #include "scenarios/plan/gateway_events.h"
-#include "scenarios/serve/recorder/client_activity.h"
 #include "scenarios/serve/recorder/client_processes.h"
 #include "scenarios/serve/recorder/observed_consumer.h"
 #include "scenarios/serve/recorder/observed_producer.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios::serve {
+
+using checkers::app::ClientActivity;
+using checkers::app::ClientProgress;
 
 /// A request of a real client, with the information that is needed to interpret its response.
 struct Exchange {
@@ -31,7 +34,7 @@ struct Exchange {
     /// The request header, or std::nullopt if the header is invalid.
     std::optional<model::wire::RequestHeader> header = std::nullopt;
     bool has_response = true;
-    ActivityNote note = {};
+    checkers::app::ActivityNote note = {};
 
     struct Attempt {
         ObservedProducer* producer;
@@ -52,7 +55,7 @@ public:
     /// The recorder adds each client that it sees to `setup`, and the client's process to `host`.
     /// Requires: this object outlives the simulation. After the simulation has ended, only
     /// activity(), producers() and consumers() may be called.
-    Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
+    Recorder(sim::Host& host, checkers::RunConfig& setup, real::TopicNames topics, SendList list);
 
     /// Records a request. This may modify the frame (see ObservedProducer::on_sent()). `copy` is
     /// the number of the application instance that owns the socket, counted from 1.
@@ -94,10 +97,10 @@ private:
     ObservedProducer* producer_of(const Exchange& exchange,
                                   const model::wire::ProduceRequest& request,
                                   const model::wire::RecordBatchView& batch);
-    void on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response);
-    void on_fetch(Exchange& exchange, model::wire::Reader& body);
-    void on_end_txn(Exchange& exchange, model::wire::Reader& body);
-    void on_lookup(const Exchange& exchange, model::wire::Reader body);
+    void on_produced(const Exchange& exchange, const real::ResponseFrame& frame);
+    void on_fetch(Exchange& exchange, const real::RequestFrame& frame);
+    void on_end_txn(Exchange& exchange, const real::RequestFrame& frame);
+    void on_lookup(const Exchange& exchange, const real::ResponseFrame& frame);
     using Reported = checkers::app::ProtocolHistory::Reported;
     void note(Reported kind, const Exchange& exchange, std::string partition, std::int64_t value);
 
@@ -106,7 +109,7 @@ private:
     ClientProcesses processes_;
     const sim::Simulation& simulation_;
     ClientActivity activity_{trace_};
-    TopicNames topics_;
+    real::TopicNames topics_;
     SendList list_;
     std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;

@@ -10,6 +10,7 @@
 #include "model/wire/messages/incremental_alter_configs.h"
 #include "model/wire/messages/sasl_authenticate.h"
 #include "model/wire/messages/sasl_handshake.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/plan/format/overrides.h"
 #include "sim/numbers.h"
 
@@ -80,12 +81,11 @@ void hide_salted_passwords(wire::AlterUserScramCredentialsRequest& request,
 /// Decodes the request, applies `change`, and returns the encoded frame. Returns std::nullopt if
 /// the request is malformed.
 template <class Request>
-std::optional<wire::Bytes> rewritten(const wire::RequestHeader& header, wire::Reader& body,
-                                     const auto& change) {
-    auto request = wire::decode<Request>(body, header.api_version);
+std::optional<wire::Bytes> rewritten(const real::RequestFrame& frame, const auto& change) {
+    auto request = frame.as<Request>();
     if (!request) return std::nullopt;
     change(*request);
-    return wire::Bytes(wire::encode_request(header, *request));
+    return wire::Bytes(wire::encode_request(*frame.header(), *request));
 }
 
 /// Decodes a response. Returns std::nullopt if the frame is malformed or has an error code.
@@ -124,8 +124,8 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
         awaited_ = wire::RequestPeek{ApiKey::kSaslAuthenticate, 0, 0};
         return wire::Bytes(wire::encode_frame(hide_token(content.text())));
     }
-    wire::Reader body(content);
-    const auto header = wire::decode_request_header(body);
+    const real::RequestFrame sent(frame);
+    const auto& header = sent.header();
     if (!header) return wire::Bytes(wire::encode_frame(kUnknownSecret));
     const ApiKey key = header->api_key;
     if (key == ApiKey::kSaslHandshake || key == ApiKey::kSaslAuthenticate) {
@@ -144,24 +144,24 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     if (key == ApiKey::kApiVersions) {
         safe = frame;
     } else if (key == ApiKey::kSaslHandshake) {
-        safe = rewritten<wire::SaslHandshakeRequest>(*header, body, [&](const auto& request) {
+        safe = rewritten<wire::SaslHandshakeRequest>(sent, [&](const auto& request) {
             offered_.reset();
             const auto mechanism = security::mechanism_named(request.mechanism);
             if (mechanism) offered_ = Dialogue{*mechanism, header->api_version == 0};
         });
     } else if (key == ApiKey::kSaslAuthenticate) {
-        safe = rewritten<wire::SaslAuthenticateRequest>(*header, body, [&](auto& request) {
+        safe = rewritten<wire::SaslAuthenticateRequest>(sent, [&](auto& request) {
             request.auth_bytes = wire::Bytes::copy_of(hide_token(request.auth_bytes.text()));
         });
     } else if (needs_login_ || key == ApiKey::kEnvelope) {
         safe = std::nullopt;
     } else if (key == ApiKey::kAlterUserScramCredentials) {
         safe = rewritten<wire::AlterUserScramCredentialsRequest>(
-            *header, body, [&](auto& request) { hide_salted_passwords(request, secrets_); });
+            sent, [&](auto& request) { hide_salted_passwords(request, secrets_); });
     } else if (key == ApiKey::kAlterConfigs) {
-        safe = rewritten<wire::AlterConfigsRequest>(*header, body, hide_settings);
+        safe = rewritten<wire::AlterConfigsRequest>(sent, hide_settings);
     } else if (key == ApiKey::kIncrementalAlterConfigs) {
-        safe = rewritten<wire::IncrementalAlterConfigsRequest>(*header, body, hide_settings);
+        safe = rewritten<wire::IncrementalAlterConfigsRequest>(sent, hide_settings);
     } else if (is_known(key, header->api_version)) {
         safe = frame;
     }

@@ -5,13 +5,12 @@
 
 #include "model/events/app_process.h"
 #include "model/events/trial.h"
-#include "model/wire/frame.h"
-#include "model/wire/message.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
 #include "model/wire/messages/init_producer_id.h"
 #include "model/wire/messages/join_group.h"
 #include "model/wire/messages/produce.h"
 #include "reports/trace/trace_reader.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 
@@ -27,21 +26,16 @@ std::set<sim::Duration> stated_timeouts(const std::filesystem::path& run) {
     serve::SessionReader session(file);
     while (const auto input = session.next()) {
         if (input->kind != serve::Input::Kind::kFrame) continue;
-        if (input->frame.size() < wire::kFramePrefixSize) continue;
-        wire::Reader body(input->frame.slice(wire::kFramePrefixSize));
-        const auto header = wire::decode_request_header(body);
-        const auto as = [&]<class Request>(Request) -> Request {
-            if (!header || header->api_key != Request::kApiKey) return {};
-            if (!wire::has_version<Request>(header->api_version)) return {};
-            return wire::decode<Request>(body, header->api_version).value_or(Request());
-        };
-        add(as(wire::ProduceRequest()).timeout_ms);
-        add(as(wire::ConsumerGroupHeartbeatRequest()).rebalance_timeout_ms);
-        const auto join = as(wire::JoinGroupRequest());
-        add(join.session_timeout_ms);
-        add(join.rebalance_timeout_ms);
-        const auto init = as(wire::InitProducerIdRequest());
-        if (init.transactional_id) add(init.transaction_timeout_ms);
+        const real::RequestFrame frame(input->frame);
+        if (const auto produce = frame.as<wire::ProduceRequest>()) add(produce->timeout_ms);
+        if (const auto beat = frame.as<wire::ConsumerGroupHeartbeatRequest>())
+            add(beat->rebalance_timeout_ms);
+        if (const auto join = frame.as<wire::JoinGroupRequest>()) {
+            add(join->session_timeout_ms);
+            add(join->rebalance_timeout_ms);
+        }
+        const auto init = frame.as<wire::InitProducerIdRequest>();
+        if (init && init->transactional_id) add(init->transaction_timeout_ms);
     }
     return timeouts;
 }

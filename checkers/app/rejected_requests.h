@@ -7,12 +7,12 @@
 #include <tuple>
 #include <vector>
 
+#include "checkers/app/client_request.h"
 #include "checkers/properties/property.h"
-#include "model/events/rpc.h"
-#include "model/wire/frame.h"
+#include "model/events.h"
 #include "sim/trace.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 /// Tracks the requests of real clients that a broker rejected because it does not support their API
 /// or version. The broker closes the connection in this case. Such a client cannot do its work, so
@@ -20,25 +20,31 @@ namespace assize::scenarios::serve {
 /// stored.
 class RejectedRequests {
 public:
+    struct Header {
+        std::string client_id;
+        std::string printable_id;  // The client id as reports show it.
+        RequestApi api;
+        std::int16_t api_version;
+    };
+
     /// Records the rejection and returns true, if the broker rejected the API and version in
     /// `header` as unsupported. Otherwise returns false. The broker may have seen another API or
     /// version if a fault has corrupted the request.
-    bool on_rejected(const model::wire::RequestHeader& header,
-                     const model::RequestRejected& rejection, sim::EventId event);
+    bool on_rejected(const Header& header, const model::RequestRejected& rejection,
+                     sim::EventId event);
     /// Records a request that needs a feature of Kafka 3.9 that the model does not have. The broker
     /// responds with an error, so on_response() does not forget this rejection.
-    void on_missing_feature(const model::wire::RequestHeader& header, const std::string& feature,
-                            sim::EventId event);
+    void on_missing_feature(const Header& header, const std::string& feature, sim::EventId event);
     /// Forgets the client's rejections for this API, because the client has found a version that
     /// works.
-    void on_response(const model::wire::RequestHeader& header);
+    void on_response(const std::optional<std::string>& client_id, RequestApi api);
 
     /// Returns true if the latest rejection was recorded for this event.
     bool is_latest(sim::EventId event) const { return latest_ == event; }
     /// Returns a sentence for each client id, API and version, in printable ASCII.
     std::vector<std::string> in_words() const;
     /// Returns the findings of client.understood, which is undecided if any request was rejected.
-    checkers::Findings findings() const;
+    Findings findings() const;
 
 private:
     struct Rejection {
@@ -47,13 +53,13 @@ private:
         std::int64_t times = 0;
         bool is_permanent = false;
     };
-    using Key = std::tuple<std::string, model::wire::ApiKey, std::int16_t>;
+    using Key = std::tuple<std::string, std::int16_t, std::int16_t>;
 
     /// Counts a rejection. Its sentence must contain only the reason.
-    void add(const model::wire::RequestHeader& header, Rejection rejection);
+    void add(const Header& header, Rejection rejection);
 
     std::map<Key, Rejection> rejections_;  // Keyed by client id, API and version.
     std::optional<sim::EventId> latest_;
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

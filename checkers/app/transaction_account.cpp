@@ -1,11 +1,11 @@
-#include "scenarios/serve/recorder/transaction_account.h"
+#include "checkers/app/transaction_account.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 void TransactionAccount::on_changed(const model::TransactionStateChanged& change, Moment now) {
     earlier_.timeout_ms = change.timeout_ms;
@@ -66,38 +66,36 @@ std::optional<UnfinishedWork> TransactionAccount::unfinished(const std::string& 
                                       {last_->decided, "the client never learns this"}}};
 }
 
-void TransactionAccount::count(const Transaction& transaction,
-                               checkers::RealTransactions& summary) {
+void TransactionAccount::count(const Transaction& transaction, RealTransactions& summary) {
     const auto add_to = [&](std::string_view outcome) {
-        checkers::TransactionCount& total = summary.outcomes[std::string(outcome)];
+        TransactionCount& total = summary.outcomes[std::string(outcome)];
         total = {total.transactions + 1, total.records + transaction.records};
     };
     add_to(transaction.outcome);
     if (transaction.is_rejected) add_to("commit_refused");
 }
 
-checkers::RealTransactions TransactionAccount::summary(const std::string& id) const {
-    checkers::RealTransactions all = earlier_;
+RealTransactions TransactionAccount::summary(const std::string& id) const {
+    RealTransactions all = earlier_;
     all.transactional_id = id;
     if (previous_) count(*previous_, all);
     if (last_) count(*last_, all);
     return all;
 }
 
-std::optional<checkers::Advice> TransactionAccount::advice(const std::string& id,
-                                                           sim::Duration timeout_max) const {
+std::optional<Advice> TransactionAccount::advice(const std::string& id,
+                                                 sim::Duration timeout_max) const {
     using namespace sim::literals;
     const std::int64_t proposed_ms = std::min(2 * (needed_ / 1_s + 1) * 1000, timeout_max / 1_ms);
     if (needed_ == 0_s || proposed_ms <= earlier_.timeout_ms) return std::nullopt;
-    return checkers::Advice{
-        .property = {},
-        .where = id,
-        .key = "transaction.timeout.ms",
-        .present = std::to_string(earlier_.timeout_ms),
-        .proposed = std::to_string(proposed_ms),
-        .cost = fmt::format("a transaction needed {} s; after a crash of its producer, "
-                            "read_committed consumers wait up to that timeout",
-                            needed_ / 1_s)};
+    return Advice{.property = {},
+                  .where = id,
+                  .key = "transaction.timeout.ms",
+                  .present = std::to_string(earlier_.timeout_ms),
+                  .proposed = std::to_string(proposed_ms),
+                  .cost = fmt::format("a transaction needed {} s; after a crash of its producer, "
+                                      "read_committed consumers wait up to that timeout",
+                                      needed_ / 1_s)};
 }
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

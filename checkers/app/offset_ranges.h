@@ -5,7 +5,7 @@
 #include <iterator>
 #include <map>
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 /// A set of offsets, stored as half-open ranges [begin, end).
 /// Invariant: the ranges are not empty, and they neither overlap nor touch.
@@ -54,4 +54,4 @@ private:
     Ends ends_;
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

@@ -9,28 +9,21 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/client_progress.h"
+#include "checkers/app/client_request.h"
+#include "checkers/app/observed_cluster.h"
+#include "checkers/app/offset_ranges.h"
 #include "checkers/core/clients_summary.h"
-#include "scenarios/run/monitor/cluster_status.h"
-#include "scenarios/serve/recorder/offset_ranges.h"
-#include "scenarios/serve/recorder/progress_types.h"
 #include "sim/containers.h"
 
-namespace assize::scenarios::serve {
-
-/// The offsets [from, to) that a Fetch response covers in one partition. `from` equals `to` if the
-/// response has no batch for the partition.
-struct FetchedRange {
-    std::string partition;  // For example, "orders-0".
-    std::int64_t from;
-    std::int64_t to;
-    bool reads_committed;
-    bool has_failed = false;  // True if the response has a retriable error for the partition.
-};
+namespace assize::checkers::app {
 
 /// Tracks the offsets that real clients have fetched and the offsets that their groups have
 /// committed.
 class ReadingAccount {
 public:
+    using Wish = ClientRequest::Wish;
+
     /// Requires: `progress` outlives this object.
     explicit ReadingAccount(ClientProgress& progress) : progress_(progress) {}
 
@@ -39,26 +32,25 @@ public:
     void on_request(const RequestOrigin& origin, const std::string& group,
                     const std::string& member, sim::Instant now);
     /// Called when a client asks to join or to leave a group.
-    enum class Wish : bool { kLeave, kJoin };
     void on_membership(const RequestOrigin& origin, const std::string& group, Wish wish);
     void on_copy_ended(std::int32_t copy);
     void on_transactional_write(std::int32_t copy, const std::string& partition, sim::Instant now);
     void on_event(const sim::Event& event, const sim::Trace& trace);
     /// Takes the commits and the log start offsets from the status of real nodes, which emit no
     /// events. Must be called before observe().
-    void on_polled(const monitor::ClusterStatus& cluster, Moment now);
+    void on_polled(const ObservedCluster& cluster, Moment now);
 
     /// Records the members and the lag of the groups, and returns the work that the consuming
     /// clients have not finished.
-    std::vector<UnfinishedWork> observe(const monitor::ClusterStatus& cluster, Moment now);
+    std::vector<UnfinishedWork> observe(const ObservedCluster& cluster, Moment now);
 
     std::set<std::string> groups_of(const RequestOrigin& origin) const {
         return sim::value_or(groups_of_, Client(origin.copy, origin.client),
                              std::set<std::string>());
     }
     /// Returns the groups that had a member or a commit.
-    std::vector<checkers::RealGroup> groups() const;
-    std::vector<checkers::ClientWarning> warnings() const;
+    std::vector<RealGroup> groups() const;
+    std::vector<ClientWarning> warnings() const;
 
 private:
     /// The number of the application instance, and the client's name.
@@ -94,7 +86,7 @@ private:
         Moment seen = {};  // The last time at which the client was a member.
     };
     struct Group {
-        checkers::RealGroup summary;
+        RealGroup summary;
         RequestOrigin origin;  // The origin of the group's last request.
         Moment advanced;
         std::map<std::string, RequestOrigin, std::less<>> members = {};
@@ -124,13 +116,13 @@ private:
     std::vector<const Reader*> readers_of(const Group& group, const std::string& partition) const;
     OffsetRanges not_fetched(const Group& group, const std::string& partition,
                              OffsetRanges offsets) const;
-    std::optional<UnfinishedWork> work_of(const Group& group, const monitor::MemberStatus& member,
-                                          const monitor::ClusterStatus& cluster) const;
+    std::optional<UnfinishedWork> work_of(const Group& group, const MemberStatus& member,
+                                          const ObservedCluster& cluster) const;
     bool has_records(const std::string& partition, std::int64_t from, std::int64_t end) const;
-    std::vector<UnfinishedWork> absent_members(Group& group, const monitor::GroupStatus& status,
+    std::vector<UnfinishedWork> absent_members(Group& group, const GroupStatus& status,
                                                Moment now) const;
-    std::optional<UnfinishedWork> missing_owner(Group& group, const monitor::GroupStatus& status,
-                                                const monitor::ClusterStatus& cluster) const;
+    std::optional<UnfinishedWork> missing_owner(Group& group, const GroupStatus& status,
+                                                const ObservedCluster& cluster) const;
 
     ClientProgress& progress_;
     std::map<std::string, Partition> partitions_;
@@ -139,4 +131,4 @@ private:
     std::map<std::int32_t, Writes> transactional_writes_;  // Keyed by application instance.
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

@@ -8,36 +8,16 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/reading_account.h"
+#include "checkers/app/transaction_account.h"
 #include "checkers/verdict_inputs.h"
-#include "model/wire/error_code.h"
-#include "model/wire/frame.h"
-#include "scenarios/serve/recorder/reading_account.h"
-#include "scenarios/serve/recorder/transaction_account.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
-/// The parts of a request that ClientActivity needs again for its response.
-struct ActivityNote {
+/// A request that ClientActivity has recorded, and needs again for its response.
+struct ActivityNote : ClientRequest {
     RequestOrigin origin = {};
-    std::int64_t number = 0;            // The position of this request among all requests.
-    std::string transactional_id = {};  // Empty if the request has no transactional id.
-    /// The producer epoch, if the request is an EndTxn that commits.
-    std::optional<std::int64_t> commits = {};
-};
-
-/// The result of a Produce request for one partition.
-struct ProducedBatch {
-    std::string partition;
-    model::wire::ErrorCode error = model::wire::ErrorCode::kNone;
-    std::int64_t records = 0;  // The number of records that were acknowledged for the first time.
-    bool is_idempotent = false;
-};
-
-/// The state of the cluster at one point of the trace.
-struct ClusterObservation {
-    monitor::ClusterStatus status;
-    bool is_whole;  // See RecoveryCheck::is_whole().
-    sim::EventId event;
+    std::int64_t number = 0;  // The position of this request among all requests.
 };
 
 /// Tracks what the requests of real clients reveal about their protocol steps, groups, transactions
@@ -49,12 +29,9 @@ public:
 
     // --- These methods are called by the recorder.
 
-    /// Records a request. `body` must be positioned just after the header. For a Produce request,
-    /// the caller must set the transactional id in the returned note.
-    ActivityNote on_request(RequestOrigin origin, const model::wire::RequestHeader& header,
-                            model::wire::Reader body, sim::Instant now);
-    void on_response(const ActivityNote& note, const model::wire::RequestHeader& header,
-                     model::wire::Reader body, sim::Instant now);
+    ActivityNote on_request(RequestOrigin origin, ClientRequest request, sim::Instant now);
+    /// Called with the first error in the response to a transactional request other than Produce.
+    void on_response(const ActivityNote& note, ResponseError error, sim::Instant now);
     void on_fetched(const ActivityNote& note, const std::vector<FetchedRange>& ranges,
                     sim::Instant now);
     void on_produced(const ActivityNote& note, const ProducedBatch& batch, sim::Instant now);
@@ -62,23 +39,20 @@ public:
 
     // --- These methods are called by the session.
 
-    /// Returns the current state of the cluster. All callers at the same point of the trace share
-    /// one observation.
-    /// Requires: the caller is not a fiber.
-    const ClusterObservation& cluster(const World& world) const;
     /// Starts to track a group before its first request, because the group already has offsets.
     void add_group(const std::string& group, sim::Instant now) {
         reading_.on_request({}, group, "", now);
     }
     /// Returns true if a client has sent a request that belongs to an offset commit.
-    bool has_tried_commit() const;
+    bool has_tried_commit() const { return has_tried_commit_; }
     /// Passes the unfinished work of the clients and the health of the cluster to the progress
     /// checker.
-    /// Requires: the caller is not a fiber.
-    void observe(const World& world);
+    /// Requires: !is_finished().
+    void observe(const ObservedCluster& cluster, sim::Instant now);
     /// Stops the tracking at the end of the session. Events after that point are not caused by the
     /// clients.
     void finish() { is_finished_ = true; }
+    bool is_finished() const { return is_finished_; }
 
     ClientProgress& progress() { return progress_; }
     const ClientProgress& progress() const { return progress_; }
@@ -89,7 +63,7 @@ public:
         return reading_.groups_of(origin);
     }
     /// Adds the summary of the clients, the findings of app.progress, and the related advice.
-    void add_to(checkers::OutsideEvidence& outside, checkers::Guaranteed of_progress,
+    void add_to(OutsideEvidence& outside, Guaranteed of_progress,
                 sim::Duration transaction_timeout_max) const;
 
 private:
@@ -99,11 +73,10 @@ private:
         std::optional<UnfinishedWork> retry = {};
     };
     Moment moment(sim::Instant now) const { return {now, sim::EventId(trace_.size())}; }
-    void on_step(std::int32_t copy, model::wire::ApiKey api);
-    void note_needs(const model::wire::RequestHeader& header, model::wire::Reader body);
-    bool serves_needs(const monitor::ClusterStatus& status) const;
+    void on_step(std::int32_t copy, RequestApi api);
+    bool serves_needs(const ObservedCluster& status) const;
     TransactionAccount* transactions_of(const ActivityNote& note);
-    checkers::ClientsSummary summary() const;
+    ClientsSummary summary() const;
 
     const sim::Trace& trace_;
     ClientProgress progress_;
@@ -112,7 +85,7 @@ private:
     /// Keyed by the number of the application instance and the client's name.
     std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
     bool is_finished_ = false;
-    mutable std::optional<ClusterObservation> cluster_;
+    bool has_tried_commit_ = false;
     /// The topics that clients have asked about, including the topics of their coordinators.
     std::set<std::string> needed_;
     bool needs_all_ = false;  // True if a client has asked for the metadata of all topics.
@@ -120,13 +93,13 @@ private:
     std::int64_t request_count_ = 0;
     std::optional<sim::Instant> first_request_;
     std::optional<sim::Instant> last_request_;
-    std::map<model::wire::ApiKey, std::int64_t> requests_;
-    std::map<model::wire::ApiKey, std::int64_t> steps_;
-    std::map<std::pair<model::wire::ApiKey, model::wire::ApiKey>, std::int64_t> pairs_;
-    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // Keyed by application instance.
-    std::map<std::int32_t, sim::Instant> last_fetch_;        // Keyed by application instance.
+    std::map<RequestApi, std::int64_t> requests_;
+    std::map<RequestApi, std::int64_t> steps_;
+    std::map<std::pair<RequestApi, RequestApi>, std::int64_t> pairs_;
+    std::map<std::int32_t, RequestApi> last_step_;     // Keyed by application instance.
+    std::map<std::int32_t, sim::Instant> last_fetch_;  // Keyed by application instance.
     std::set<std::string> read_;
     std::set<std::string> written_;
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

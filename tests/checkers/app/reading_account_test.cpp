@@ -1,10 +1,10 @@
-#include "scenarios/serve/recorder/reading_account.h"
+#include "checkers/app/reading_account.h"
 
 #include <gtest/gtest.h>
 
 #include "model/events.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 namespace {
 
 TEST(ReadingAccount, commits_of_huge_offsets_are_reported_without_an_overflow) {
@@ -27,4 +27,4 @@ TEST(ReadingAccount, commits_of_huge_offsets_are_reported_without_an_overflow) {
 }
 
 }  // namespace
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

@@ -1,10 +1,10 @@
-#include "scenarios/serve/recorder/transaction_account.h"
+#include "checkers/app/transaction_account.h"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/serve/recorder/offset_ranges.h"
+#include "checkers/app/offset_ranges.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 namespace {
 
 using namespace sim::literals;
@@ -52,4 +52,4 @@ TEST(OffsetRanges, ranges_that_touch_are_joined_and_a_difference_keeps_the_gaps)
 }
 
 }  // namespace
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

@@ -5,12 +5,12 @@
 #include <string>
 #include <string_view>
 
+#include "checkers/app/client_progress.h"
 #include "checkers/core/advice.h"
 #include "checkers/core/clients_summary.h"
-#include "model/events/transaction.h"
-#include "scenarios/serve/recorder/progress_types.h"
+#include "model/events.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 /// Tracks the transactions of one real transactional.id. It records the outcome that the
 /// coordinator decided for each transaction, and whether the client has learned that outcome.
@@ -33,10 +33,10 @@ public:
     bool follows_abort() const { return previous_ && previous_->outcome != kCommitted; }
 
     std::optional<UnfinishedWork> unfinished(const std::string& id) const;
-    checkers::RealTransactions summary(const std::string& id) const;
+    RealTransactions summary(const std::string& id) const;
     /// Returns advice if the client tried to continue a transaction after the transaction had timed
     /// out. Returns std::nullopt otherwise.
-    std::optional<checkers::Advice> advice(const std::string& id, sim::Duration timeout_max) const;
+    std::optional<Advice> advice(const std::string& id, sim::Duration timeout_max) const;
 
 private:
     static constexpr std::string_view kOpen = "open";
@@ -56,7 +56,7 @@ private:
         bool has_response = false;
         bool is_rejected = false;
     };
-    static void count(const Transaction& transaction, checkers::RealTransactions& summary);
+    static void count(const Transaction& transaction, RealTransactions& summary);
     void respond(Transaction& transaction, Moment now);
 
     RequestOrigin origin_;
@@ -64,10 +64,10 @@ private:
     /// The transaction before last_. It is kept because a fenced producer may still try to commit
     /// it.
     std::optional<Transaction> previous_;
-    checkers::RealTransactions earlier_;
+    RealTransactions earlier_;
     /// The longest time that the client spent in a transaction that timed out. advice() uses this
     /// time to propose a higher timeout.
     sim::Duration needed_ = sim::Duration::zero();
 };
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

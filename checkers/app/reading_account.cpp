@@ -1,4 +1,4 @@
-#include "scenarios/serve/recorder/reading_account.h"
+#include "checkers/app/reading_account.h"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include "checkers/core/witness.h"
 #include "model/events.h"
 
-namespace assize::scenarios::serve {
+namespace assize::checkers::app {
 
 namespace {
 
@@ -86,7 +86,7 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         return payload && (group = real_group(payload->group)) ? payload : nullptr;
     };
     if (const auto* changed = of_real(event.as<model::GroupStateChanged>())) {
-        checkers::RealGroup& summary = group->summary;
+        RealGroup& summary = group->summary;
         summary.members = changed->members;
         summary.max_members = std::max(summary.max_members, summary.members);
         summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
@@ -121,7 +121,7 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
 
 void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& trace) {
     const auto has_no_records = [&](std::int64_t begin, std::int64_t end) {
-        const auto name = checkers::partition_of(event);
+        const auto name = partition_of(event);
         if (!name || trace.name(*name).starts_with("__")) return;
         partitions_[std::string(trace.name(*name))].no_records.add(begin, end);
     };
@@ -133,15 +133,14 @@ void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& tra
         has_no_records(0, moved->to);
     } else if (const auto* created = event.as<model::TopicCreated>()) {
         // Forget the state of any deleted topic that had the same name.
-        std::erase_if(partitions_, [&](const auto& each) {
-            return checkers::topic_of(each.first) == created->topic;
-        });
+        std::erase_if(partitions_,
+                      [&](const auto& each) { return topic_of(each.first) == created->topic; });
     }
 }
 
-void ReadingAccount::on_polled(const monitor::ClusterStatus& cluster, Moment now) {
-    for (const monitor::TopicStatus& topic : cluster.topics) {
-        for (const monitor::PartitionStatus& each : topic.partitions) {
+void ReadingAccount::on_polled(const ObservedCluster& cluster, Moment now) {
+    for (const TopicStatus& topic : cluster.topics) {
+        for (const PartitionStatus& each : topic.partitions) {
             if (each.log_start <= model::Offset(0)) continue;
             partitions_[fmt::format("{}-{}", topic.name, each.index)].no_records.add(
                 0, each.log_start->value());
@@ -151,10 +150,10 @@ void ReadingAccount::on_polled(const monitor::ClusterStatus& cluster, Moment now
         for (const std::string& name : writes.partitions)
             partitions_[name].has_unknown_markers = true;
     }
-    for (const monitor::GroupStatus& status : cluster.groups) {
+    for (const GroupStatus& status : cluster.groups) {
         Group* group = real_group(status.name);
         if (!group) continue;
-        for (const monitor::GroupOffset& each : status.offsets) {
+        for (const GroupOffset& each : status.offsets) {
             const std::int64_t offset = each.committed.value();
             if (std::exchange(group->summary.committed[to_string(each.partition)], offset) < offset)
                 group->advanced = now;
@@ -226,8 +225,7 @@ OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& 
 
 // --- Unfinished work.
 
-std::vector<UnfinishedWork> ReadingAccount::observe(const monitor::ClusterStatus& cluster,
-                                                    Moment now) {
+std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& cluster, Moment now) {
     std::vector<UnfinishedWork> all;
     for (const auto& [name, partition] : partitions_) {
         for (const auto& [client, reader] : partition.readers) {
@@ -241,16 +239,16 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const monitor::ClusterStatus
                  .witness = {{reader.repeated->event, "the same records again"}}});
         }
     }
-    for (const monitor::GroupStatus& status : cluster.groups) {
+    for (const GroupStatus& status : cluster.groups) {
         Group* group = real_group(status.name);
         if (!group) continue;
         group->summary.members = std::ssize(status.members);
         group->summary.max_members = std::max(group->summary.max_members, group->summary.members);
         group->summary.lag = 0;
-        for (const monitor::GroupOffset& each : status.offsets) {
+        for (const GroupOffset& each : status.offsets) {
             group->summary.lag += std::max<std::int64_t>(0, each.lag.value_or(0));
         }
-        for (const monitor::MemberStatus& member : status.members) {
+        for (const MemberStatus& member : status.members) {
             if (auto work = work_of(*group, member, cluster)) all.push_back(std::move(*work));
         }
         for (UnfinishedWork& work : absent_members(*group, status, now))
@@ -272,18 +270,16 @@ bool ReadingAccount::has_records(const std::string& partition, std::int64_t from
 /// Returns work for each client that must join the group again. A client that the group has removed
 /// must do so. A client that left by itself may have unsubscribed on purpose. It must return only
 /// if it left records behind in an empty group, and it is in doubt if it left after a fault.
-std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group,
-                                                           const monitor::GroupStatus& status,
+std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group, const GroupStatus& status,
                                                            Moment now) const {
-    for (const monitor::MemberStatus& member : status.members) {
+    for (const MemberStatus& member : status.members) {
         const auto known = group.members.find(member.id);
         if (known == group.members.end()) continue;
         const auto joiner = group.joiners.find(joiner_of(known->second));
         if (joiner != group.joiners.end()) joiner->second.seen = now;
     }
     const bool is_abandoned =
-        status.members.empty() &&
-        std::ranges::any_of(status.offsets, [&](const monitor::GroupOffset& each) {
+        status.members.empty() && std::ranges::any_of(status.offsets, [&](const GroupOffset& each) {
             const std::int64_t from = each.committed.value();
             return has_records(to_string(each.partition), from, from + each.lag.value_or(0));
         });
@@ -306,18 +302,18 @@ std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group,
 
 /// Returns work for the first subscribed partition that has no owner in a stable group. If the
 /// partition never had an owner, it may be new, and clients need minutes to notice a new partition.
-std::optional<UnfinishedWork> ReadingAccount::missing_owner(
-    Group& group, const monitor::GroupStatus& status, const monitor::ClusterStatus& cluster) const {
+std::optional<UnfinishedWork> ReadingAccount::missing_owner(Group& group, const GroupStatus& status,
+                                                            const ObservedCluster& cluster) const {
     if (status.state != "Stable") return std::nullopt;
     std::set<std::string> owned, topics;
-    for (const monitor::MemberStatus& member : status.members) {
+    for (const MemberStatus& member : status.members) {
         for (const model::TopicPartition& each : member.assignment) owned.insert(to_string(each));
         if (group.members.contains(member.id))
             topics.insert(member.topics.begin(), member.topics.end());
     }
     group.owned.insert(owned.begin(), owned.end());
     for (const std::string& topic : topics) {
-        for (const monitor::PartitionStatus& each : cluster.partitions_of(topic)) {
+        for (const PartitionStatus& each : partitions_in(cluster.topics, topic)) {
             const std::string name = fmt::format("{}-{}", topic, each.index);
             const bool was_owned = group.owned.contains(name);
             if (owned.contains(name) || (!was_owned && each.log_start == each.high_watermark))
@@ -344,8 +340,8 @@ std::optional<UnfinishedWork> ReadingAccount::missing_owner(
 /// nor a commit. The member's position in such a partition is unknown, and may be the end of the
 /// log.
 std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
-                                                      const monitor::MemberStatus& member,
-                                                      const monitor::ClusterStatus& cluster) const {
+                                                      const MemberStatus& member,
+                                                      const ObservedCluster& cluster) const {
     const auto known = group.members.find(member.id);
     if (known == group.members.end()) return std::nullopt;
     const RequestOrigin& origin = known->second;
@@ -365,7 +361,7 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
             reads_committed = reader->reads_committed;
             if (reader->advanced.at > work.advanced.at) work.advanced = reader->advanced;
         }
-        const auto all = cluster.partitions_of(assigned.topic);
+        const auto all = partitions_in(cluster.topics, assigned.topic);
         const auto index = static_cast<std::size_t>(assigned.partition);
         if (position < 0 || index >= all.size() || !work.what.empty()) continue;
         const auto end =
@@ -381,17 +377,17 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
 
 // --- Results.
 
-std::vector<checkers::RealGroup> ReadingAccount::groups() const {
-    std::vector<checkers::RealGroup> all;
+std::vector<RealGroup> ReadingAccount::groups() const {
+    std::vector<RealGroup> all;
     for (const auto& [name, group] : groups_) {
-        const checkers::RealGroup& summary = group.summary;
+        const RealGroup& summary = group.summary;
         if (summary.max_members > 0 || !summary.committed.empty()) all.push_back(summary);
     }
     return all;
 }
 
-std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
-    std::vector<checkers::ClientWarning> all;
+std::vector<ClientWarning> ReadingAccount::warnings() const {
+    std::vector<ClientWarning> all;
     for (const auto& [name, group] : groups_) {
         std::int64_t records = 0;
         std::string first;
@@ -428,4 +424,4 @@ std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
     return all;
 }
 
-}  // namespace assize::scenarios::serve
+}  // namespace assize::checkers::app

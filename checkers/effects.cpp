@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <optional>
 
 #include "checkers/verdict.h"
 

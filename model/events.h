@@ -3,7 +3,6 @@
 // Types of all events that the model adds to the trace: plain data, no logic. Checkers use no other
 // part of the model.
 
-#include <tuple>
 #include <utility>
 
 #include "model/events/app_process.h"

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 #include "checkers/state/ledger.h"
 #include "checkers/verdict.h"

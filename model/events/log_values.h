@@ -3,7 +3,6 @@
 // The values of fields in the events about logs and their replication.
 
 #include <cstdint>
-#include <string_view>
 
 #include "sim/enum_names.h"
 

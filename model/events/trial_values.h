@@ -3,7 +3,6 @@
 // The values of fields in the events about a trial and its applications.
 
 #include <cstdint>
-#include <string_view>
 
 #include "sim/enum_names.h"
 

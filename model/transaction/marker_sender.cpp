@@ -1,7 +1,5 @@
 #include "model/transaction/marker_sender.h"
 
-#include <algorithm>
-
 #include "model/delay.h"
 #include "model/events/transaction.h"
 #include "model/wire/error_code.h"

@@ -1,7 +1,6 @@
 #include "reports/drawing/fault_effects.h"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <set>
 #include <span>

@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "reports/drawing/arrangement.h"
 #include "reports/drawing/grid.h"

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "reports/story/caveat_text.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/trace/timeline.h"

@@ -6,7 +6,6 @@
 #include <array>
 #include <cmath>
 #include <set>
-#include <tuple>
 
 #include "reports/story/summary_text.h"
 #include "reports/trace/timeline.h"

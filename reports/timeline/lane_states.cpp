@@ -1,7 +1,5 @@
 #include "reports/timeline/lane_states.h"
 
-#include <optional>
-
 #include "model/events.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/lanes.h"

@@ -4,7 +4,6 @@
 #include <boost/fiber/context.hpp>
 #include <boost/fiber/fiber.hpp>
 
-#include <memory>
 #include <new>
 #include <utility>
 

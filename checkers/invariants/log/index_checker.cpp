@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {

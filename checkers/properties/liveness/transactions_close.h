@@ -6,7 +6,6 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <string_view>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_clock.h"

@@ -1,6 +1,5 @@
 #include "model/controller/zookeeper/context.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "sim/invariant.h"

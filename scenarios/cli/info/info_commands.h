@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "scenarios/console/common_options.h"
 #include "scenarios/run/exit_code.h"

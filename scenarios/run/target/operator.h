@@ -1,7 +1,6 @@
 #pragma once
 
 #include <functional>
-#include <string>
 
 #include "model/client/admin/admin.h"
 #include "scenarios/run/target/world.h"

@@ -3,7 +3,6 @@
 #include <sched.h>
 
 #include <filesystem>
-#include <memory>
 #include <set>
 #include <string>
 

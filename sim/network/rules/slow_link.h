@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <utility>
 
 #include "sim/network/host_set.h"
 #include "sim/network/rule.h"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <functional>
 
 #include "model/client/admin/admin.h"
 #include "scenarios/run/workloads/record_events.h"

@@ -66,8 +66,7 @@ void ClientProgress::observe(sim::Instant now, Cluster cluster,
 }
 
 sim::Instant ClientProgress::progress_of(std::int32_t copy) const {
-    const auto found = progress_.find(copy);
-    return found == progress_.end() ? sim::Instant::origin() : found->second;
+    return sim::value_or(progress_, copy, sim::Instant::origin());
 }
 
 sim::Duration ClientProgress::healthy_for(sim::Instant now) const {

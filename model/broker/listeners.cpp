@@ -26,8 +26,7 @@ public:
     explicit ListenerKeys(const config::Settings& file) : file_(file) {}
 
     std::string_view value_of(const std::string& key) const {
-        const auto found = file_.find(key);
-        return found == file_.end() ? std::string_view() : found->second;
+        return sim::value_or_empty(file_, key);
     }
 
     auto invalid(const std::string& key, std::string_view why) const {

@@ -53,10 +53,7 @@ RemoteReplica* LeaderState::find(BrokerId follower) {
 }
 
 const RemoteReplica* LeaderState::find(BrokerId follower) const {
-    for (const RemoteReplica& remote : remotes_) {
-        if (remote.id() == follower) return &remote;
-    }
-    return nullptr;
+    return sim::find_by(remotes_, follower, &RemoteReplica::id);
 }
 
 void LeaderState::assign(const BrokerIds& replicas) {

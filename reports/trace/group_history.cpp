@@ -168,8 +168,7 @@ void GroupHistory::finish() {
 }
 
 std::string_view GroupHistory::group_of(std::string_view process) const {
-    const auto found = members_.find(process);
-    return found == members_.end() ? std::string_view() : found->second;
+    return sim::value_or_empty(members_, process);
 }
 
 // --- Words.

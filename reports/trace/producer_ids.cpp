@@ -25,13 +25,11 @@ void ProducerIds::learn(std::size_t index) {
 }
 
 std::string_view ProducerIds::transactional_id(std::int64_t producer_id) const {
-    const auto found = transactional_ids_.find(producer_id);
-    return found == transactional_ids_.end() ? std::string_view() : found->second;
+    return sim::value_or_empty(transactional_ids_, producer_id);
 }
 
 std::string_view ProducerIds::transactional_id_in(std::string_view process) const {
-    const auto found = processes_.find(process);
-    return found == processes_.end() ? std::string_view() : found->second;
+    return sim::value_or_empty(processes_, process);
 }
 
 std::string_view ProducerIds::transactional_id_of(std::size_t index) const {

@@ -17,8 +17,7 @@ bool RecreatedReplicas::is_reassigned_during_deletion(const model::LeaderAndIsrS
 
 std::int64_t RecreatedReplicas::registration_of(std::int32_t broker) const {
     const auto& registrations = run_.white_box().zookeeper()->znodes().registrations();
-    const auto found = registrations.find(broker);
-    return found == registrations.end() ? -1 : found->second;
+    return sim::value_or(registrations, broker, -1);
 }
 
 /// One controller repeats a request for as long as the broker keeps its registration. Without a

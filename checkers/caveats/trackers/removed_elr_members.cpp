@@ -25,8 +25,7 @@ void RemovedElrMembers::update(const PartitionShadow& partition) {
 
 std::optional<sim::EventId> RemovedElrMembers::removed_at(const PartitionShadow& partition,
                                                           std::int32_t broker) const {
-    const auto found = removed_.find({partition.number, broker});
-    return found == removed_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(removed_, {partition.number, broker});
 }
 
 }  // namespace assize::checkers

@@ -79,8 +79,7 @@ void StaleAssignments::on(const model::MemberAssigned& event) {
 }
 
 StaleAssignments::Group StaleAssignments::of(std::string_view group) const {
-    const auto found = groups_.find(group);
-    return found == groups_.end() ? Group() : found->second;
+    return sim::value_or(groups_, group, Group());
 }
 
 }  // namespace assize::checkers

@@ -218,13 +218,11 @@ void UndetectedDivergences::add(const PartitionShadow& partition, model::BrokerI
 
 const UndetectedDivergence* UndetectedDivergences::find(const PartitionShadow& partition,
                                                         std::int32_t broker) const {
-    const auto found = of_replicas_.find(ReplicaKey(partition.number, broker));
-    return found == of_replicas_.end() ? nullptr : &found->second;
+    return sim::lookup(of_replicas_, ReplicaKey(partition.number, broker));
 }
 
 const UndetectedDivergence* UndetectedDivergences::first_in(std::string_view partition) const {
-    const auto found = first_.find(partition);
-    return found == first_.end() ? nullptr : &found->second;
+    return sim::lookup(first_, partition);
 }
 
 }  // namespace assize::checkers

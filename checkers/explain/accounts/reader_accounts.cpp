@@ -169,8 +169,7 @@ private:
     /// Returns null if the send was not acknowledged, or if the reader does not read its topic.
     Topic* topic_if_acknowledged(const state::Send& send) {
         if (!send.ok() || !send.invoked_at_all()) return nullptr;
-        const auto found = topics_.find(ledger_.word(send.topic));
-        return found == topics_.end() ? nullptr : &found->second;
+        return sim::lookup(topics_, ledger_.word(send.topic));
     }
 
     Mark& mark_of(state::SendRef send) { return marks_[send.producer][send.number]; }

@@ -45,9 +45,7 @@ std::int32_t number_of_json(const nlohmann::json& value) {
 }
 
 std::vector<std::int32_t> brokers_of_json(const nlohmann::json& list) {
-    std::vector<std::int32_t> brokers;
-    for (const nlohmann::json& each : list) brokers.push_back(number_of_json(each));
-    return brokers;
+    return sim::collect<std::int32_t>(list, number_of_json);
 }
 
 /// Returns {"brokers", "ids", "1"} for "/brokers/ids/1".

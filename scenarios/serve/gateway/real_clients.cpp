@@ -203,13 +203,11 @@ void RealClients::on_event(const sim::Event& event) {
 }
 
 std::string_view RealClients::state_topic_of(std::string_view name) const {
-    const auto found = state_topics_.find(name);
-    return found == state_topics_.end() ? std::string_view() : found->second;
+    return sim::value_or_empty(state_topics_, name);
 }
 
 const TopicPlan* RealClients::topic_as_created(const std::string& name) const {
-    const auto found = topics_.find(name);
-    return found == topics_.end() ? nullptr : &found->second;
+    return sim::lookup(topics_, name);
 }
 
 /// Adds the topics and partitions that clients have created to the setup of the checkers.

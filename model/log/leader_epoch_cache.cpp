@@ -17,14 +17,6 @@ std::optional<LeaderEpoch> LeaderEpochCache::epoch_for(Offset offset) const {
     return std::prev(after)->epoch;
 }
 
-std::optional<LeaderEpoch> LeaderEpochCache::previous_epoch(LeaderEpoch epoch) const {
-    const auto at = std::lower_bound(
-        entries_.begin(), entries_.end(), epoch,
-        [](const EpochStart& entry, LeaderEpoch wanted) { return entry.epoch < wanted; });
-    if (at == entries_.begin()) return std::nullopt;
-    return std::prev(at)->epoch;
-}
-
 std::optional<EpochEnd> LeaderEpochCache::end_offset_for(LeaderEpoch epoch,
                                                          Offset log_end_offset) const {
     if (entries_.empty() || epoch > entries_.back().epoch) return std::nullopt;

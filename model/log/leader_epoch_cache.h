@@ -36,8 +36,6 @@ public:
     std::optional<LeaderEpoch> latest_epoch() const;
     /// Returns the epoch in which the record at `offset` was written, or would be.
     std::optional<LeaderEpoch> epoch_for(Offset offset) const;
-    /// Returns the greatest epoch below that one.
-    std::optional<LeaderEpoch> previous_epoch(LeaderEpoch epoch) const;
 
     /// Returns the end of an epoch in a log with that end. For an epoch that the log skipped it is
     /// the end of the greatest one before it; for one before the first epoch, the start of the

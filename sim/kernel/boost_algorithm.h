@@ -11,8 +11,6 @@ class context;
 
 namespace assize::sim::kernel {
 
-class Scheduler;
-
 /// Scheduling algorithm for Boost.Fiber's scheduler of this thread: chooses the context to run
 /// next. Boost calls it only when a fiber is created or has ended, since fibers switch directly
 /// (Scheduler::park). Only Boost's dispatcher context can free an ended fiber, so it runs then.

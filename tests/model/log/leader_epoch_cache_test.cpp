@@ -62,8 +62,6 @@ TEST(LeaderEpochCacheTest, an_epoch_ends_where_the_next_one_begins) {
     EXPECT_EQ(LeaderEpochCache().end_offset_for(LeaderEpoch(0), Offset(0)), std::nullopt);
     EXPECT_EQ(cache.epoch_for(Offset(4)), std::nullopt);
     EXPECT_EQ(cache.epoch_for(Offset(19)), LeaderEpoch(4));
-    EXPECT_EQ(cache.previous_epoch(LeaderEpoch(7)), LeaderEpoch(4));
-    EXPECT_EQ(cache.previous_epoch(LeaderEpoch(2)), std::nullopt);
 }
 
 }  // namespace

@@ -327,8 +327,8 @@ void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int6
 std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
                      std::string_view key) {
     if (const auto own = settings.find(key); own != settings.end()) return own->second;
-    const auto* events = model::config::find_key(scope, key);
-    return std::string(events ? events->default_text.value_or("") : "");
+    const auto* definition = model::config::find_key(scope, key);
+    return std::string(definition ? definition->default_text.value_or("") : "");
 }
 
 std::int64_t whole_number_in(std::string_view text) {

@@ -26,8 +26,8 @@ bool is_own_key(const Change& change) {
 /// Converts a change of a topic setting into a change of the corresponding broker default.
 Change as_default(Change change) {
     if (change.key == Change::kReplicationFactor) change.key = "default.replication.factor";
-    if (const auto* events = model::config::find_key(Scope::kTopic, change.key)) {
-        const auto keys = parts_of(events->broker_keys, ' ');
+    if (const auto* definition = model::config::find_key(Scope::kTopic, change.key)) {
+        const auto keys = parts_of(definition->broker_keys, ' ');
         if (!keys.empty()) change.key = keys[0];
     }
     change.scope = Scope::kBroker;

@@ -139,8 +139,8 @@ bool is_password(std::string_view path) {
             : has(".user.") && path.substr(path.rfind('.')).starts_with(".p");
     while (true) {
         for (const Scope scope : {Scope::kBroker, Scope::kProducer, Scope::kConsumer}) {
-            if (const auto* events = model::config::find_key(scope, path))
-                return events->type == KeyType::kPassword;
+            if (const auto* definition = model::config::find_key(scope, path))
+                return definition->type == KeyType::kPassword;
         }
         const std::size_t dot = path.find('.');
         if (dot == std::string_view::npos) return may_be_secret;

@@ -11,7 +11,7 @@ namespace assize::checkers {
 namespace {
 
 bool has_witness_of_breach(const PropertyVerdict& verdict) {
-    return verdict.status == Status::kViolated && verdict.acknowledgement == Guaranteed::kYes &&
+    return verdict.status == Status::kViolated && verdict.guaranteed == Guaranteed::kYes &&
            !verdict.caveat && !verdict.witness.empty();
 }
 

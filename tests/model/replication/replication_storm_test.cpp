@@ -74,7 +74,7 @@ class Storm {
 public:
     explicit Storm(std::uint64_t seed)
         : world_(3, config(), seed), random_(world_.sim.random("storm")) {
-        world_.sim.trace().unsubscribe(world_.emitted);
+        world_.sim.trace().unsubscribe(world_.events);
         world_.sim.trace().subscribe(watchman);
         world_.create_orders({1, 2, 3});
     }

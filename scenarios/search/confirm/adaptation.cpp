@@ -65,7 +65,7 @@ std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
         constexpr std::array kByWeight{kOperator, kNetwork, kPause};
         const FaultAction& action = faults[index].action;
         if (std::holds_alternative<fault::Message>(action)) return std::ptrdiff_t{-1};
-        return std::ranges::find(kByWeight, kind_of(action).area) - kByWeight.begin();
+        return std::ranges::find(kByWeight, kind_of(action).area.value) - kByWeight.begin();
     };
     std::vector<std::size_t> indexes(faults.size());
     std::iota(indexes.rbegin(), indexes.rend(), 0);

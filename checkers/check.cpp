@@ -329,6 +329,7 @@ const std::vector<Findings>& CheckerSet::findings() {
     if (!setup_.sees_nodes)
         std::erase_if(findings_, [](const Findings& each) { return needs_nodes(each.property); });
     observe_causes(findings_);
+    if (!setup_.sees_nodes) without_nodes.doubt_replaced_logs(findings_);
     return findings_;
 }
 

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
@@ -28,6 +30,51 @@ bool may_be_hidden_rightly(const Scope& scope, const RunState& run) {
     if (!row || row->seen_fate != state::TransactionFate::kCommitted) return false;
     const std::uint32_t number = ledger.sends().at(row->send).transaction;
     return !ledger.transactions().all()[number].is_reported(state::Transaction::End::kCommit);
+}
+
+/// A partition that has had a permitted unclean election.
+struct ReplacedLog {
+    sim::EventId last_election{0};
+    /// The transactions that sent records to the partition before that election.
+    std::set<std::int64_t> transactions;
+};
+
+std::map<std::string, ReplacedLog> replaced_logs(const RunState& run) {
+    std::map<std::string, ReplacedLog> logs;
+    for (const auto& [partition, elected] : run.losses().unclean_in_view())
+        logs[partition].last_election = elected.decided_at;
+    if (logs.empty()) return logs;
+    const state::Sends& sends = run.ledger().sends();
+    sends.for_each([&](state::SendRef ref) {
+        const state::Send send = sends.at(ref);
+        if (send.transaction == state::kNoNumber || send.partition == state::kNoNumber) return;
+        ReplacedLog* log = sim::lookup(logs, run.ledger().partition_name(send.partition));
+        if (log && send.invoked < log->last_election) log->transactions.insert(send.transaction);
+    });
+    return logs;
+}
+
+bool may_follow_from_election(const Violation& violation, const std::string& partition,
+                              const ReplacedLog& log, const state::Ledger& ledger) {
+    constexpr Anomalies kOfReads =
+        kDirtyReads | Anomalies{Anomaly::kPollSkip, Anomaly::kOpenTransaction};
+    const Scope& scope = violation.scope;
+    const bool may_lack_marker = log.transactions.contains(scope.transactions.begin);
+    if (violation.anomaly == Anomaly::kTornTransaction)
+        return may_lack_marker && scope.group.empty();
+    if (scope.partition != partition || !kOfReads.contains(violation.anomaly)) return false;
+    if (may_lack_marker) return true;
+    if (violation.anomaly == Anomaly::kPollSkip) return violation.at < log.last_election;
+    // The scope of an open transaction has only the offset at which the final read stopped.
+    if (violation.anomaly != Anomaly::kOpenTransaction || scope.offsets.begin < 0) return false;
+    state::SendRef next{};
+    ledger.record_index()
+        .offsets(ledger.find_partition(partition))
+        .for_each_in(scope.offsets.begin, Range().end,
+                     [&](std::int64_t, const state::OffsetRow& row) {
+                         if (!next.known()) next = row.send;
+                     });
+    return next.known() && log.transactions.contains(ledger.sends().at(next).transaction);
 }
 
 }  // namespace
@@ -61,6 +108,30 @@ void WithoutNodes::question_final_read(Findings& findings) const {
         each.append_to_summary(
             ". The consumer may be right, because the producer never saw this transaction "
             "commit. In that case, a broker returned aborted records to the final read");
+    }
+}
+
+void WithoutNodes::doubt_replaced_logs(std::vector<Findings>& all) const {
+    const std::map<std::string, ReplacedLog> logs = replaced_logs(run_);
+    if (logs.empty()) return;
+    for (Findings& findings : all) {
+        if (unexplained_in(findings).empty()) continue;
+        std::vector<Violation> kept;
+        findings.for_each_violation([&](const Violation& each) {
+            const auto* replaced = sim::find_where(logs, [&](const auto& log) {
+                return may_follow_from_election(each, log.first, log.second, run_.ledger());
+            });
+            if (!replaced || attribution_.cause_of(each) ||
+                !contract_.of(findings.property, each).is_guaranteed())
+                return kept.push_back(each);
+            findings.doubts.emplace_back(each).append_to_summary(
+                fmt::format(". The unclean election in {} may be the cause, but only the nodes "
+                            "show which records and markers the new leader had",
+                            replaced->first));
+            findings.reports_doubts_first = true;
+        });
+        findings.violations = std::move(kept);
+        findings.long_searches.clear();
     }
 }
 

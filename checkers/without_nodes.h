@@ -35,6 +35,12 @@ public:
     /// as committed: the consumer may be right, and the final read may have got an aborted record.
     void question_final_read(Findings& findings) const;
 
+    /// Turns a violation without a known cause into a doubt if a permitted unclean election may
+    /// have caused it in a way that clients cannot see. The new leader may lack the marker of an
+    /// earlier transaction, or have a record at an offset that a consumer had already passed.
+    /// Requires: Attribution::observe() must have been called.
+    void doubt_replaced_logs(std::vector<Findings>& all) const;
+
     /// Returns the scenario's expected results that can be checked with the clients' events alone.
     /// A scenario may expect a caveat (a known cause of violations) that only the nodes' events
     /// would reveal. The clients then see only the violations, but not their cause. The result

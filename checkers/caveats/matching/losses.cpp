@@ -450,7 +450,13 @@ void add_loss_from_outside(Observation& seen, Loss loss) {
             loss.begin = std::min(loss.begin, each.offset);
             loss.end = std::max(loss.end, each.offset + 1);
             producers.insert(send.producer);
-            add_broken_transaction(seen, sends.at(send).transaction, cause);
+            const std::uint32_t transaction = sends.at(send).transaction;
+            if (transaction == kNoNumber) continue;
+            add_broken_transaction(seen, transaction, cause);
+            // No event shows when the record vanished, so its transaction seems to have been torn
+            // since it ended, which can be long before the cause.
+            seen.add({Anomaly::kTornTransaction}, scope_of_transaction(ledger, transaction),
+                     {sends.at(send).invoked, cause.text}, cause.event);
         }
     });
     if (producers.empty()) return;

@@ -224,10 +224,10 @@ public:
         read(kCommittedReader, {{0, 0}, {2, 1}});
     }
 
-private:
     static RunConfig setup() {
         RunConfig made = transactional();
         made.sees_nodes = false;
+        made.topics[0].unclean_leader_election = true;
         made.consumers.push_back({.name = std::string(kCommittedReader), .reads_committed = true});
         return made;
     }
@@ -257,6 +257,50 @@ TEST(ReadCommittedTest, a_transaction_in_a_deleted_topic_does_not_count_as_an_ab
     const PropertyVerdict& atomicity = script.verdict(Property::kAtomicity);
     EXPECT_FALSE(atomicity.has_violation());
     EXPECT_FALSE(atomicity.exposure.contains("aborted_but_read"));
+}
+
+void show_unclean_election(TransactionScript& script, std::int32_t partition) {
+    model::PartitionChanged event{};
+    event.topic = "orders";
+    event.topic_id = TransactionScript::kTopicId;
+    event.partition = partition;
+    event.leader = 2;
+    event.leader_epoch = event.partition_epoch = 1;
+    event.leader_elected = event.unclean = true;
+    event.replicas = {1, 2};
+    event.isr = {2};
+    script.partition(label_in(event)).tell_log(3, event);
+    script.partition("orders-0");
+}
+
+TEST(ReadCommittedTest, an_unclean_election_puts_only_the_markers_of_its_partition_in_doubt) {
+    for (const std::int32_t partition : {0, 1}) {
+        const Status wanted = partition == 0 ? Status::kUndecided : Status::kViolated;
+        for (const bool is_commit : {true, false}) {
+            DisputedTransaction script(is_commit, model::TransactionOutcome::kDone);
+            show_unclean_election(script, partition);
+            const Property property = is_commit ? Property::kAtLeastOnce : Property::kAtomicity;
+            EXPECT_EQ(script.verdict(property).status, wanted) << to_string(property);
+        }
+    }
+}
+
+TEST(ReadCommittedTest, an_unclean_election_explains_an_old_transaction_whose_record_it_lost) {
+    for (const std::int32_t partition : {0, 1}) {
+        TransactionScript script(DisputedTransaction::setup());
+        script.begin(1);
+        script.put(0, 0);
+        script.put(1, 1);
+        script.end(true);
+        script.begin(2);
+        script.end(true);
+        show_unclean_election(script, partition);
+        script.final_read(0, 1, {{0, 0}});
+        script.assign(kCommittedReader, 0);
+        script.read(kCommittedReader, {{0, 0}});
+        EXPECT_EQ(script.status(Property::kAtomicity),
+                  partition == 0 ? "violated unclean-leader-election" : "violated*");
+    }
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kFirstBatchOvertaken, &kHeartbeatIntervalAboveSessionTimeout,
     &kHighWatermarkWaitsForFollower, &kIgnoredSync, &kInternalTopicNeedsMoreBrokers,
     &kInventedResponse, &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn,
-    &kLateJoinHeartbeat, &kLateMarkerEndsNextTransaction, &kLateOffsetCommit,
+    &kLateJoinHeartbeat, &kLateMarkerEndsNextTransaction, &kLateOffsetCommit, &kLateUpdateMetadata,
     &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight, &kLogInTwoDirectories,
     &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy,
     &kMarkerSkippedWithoutLeader, &kMarkersSkippedAtFailover, &kMoreThanFiveBatches,
@@ -41,7 +41,8 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kTombstoneCompactedBeforeCopy, &kTooFewReplicas, &kTopicIdDropped, &kTopicRecreated,
     &kTransactionTimeoutAboveMaximum, &kTransactionalIdExpired, &kTransactionalIdShared,
     &kTruncationIntoCompactedGap,
-    &kUncleanLeaderElection, &kWipedReplicaNotElected, &kWipedVoterVotes, &kZooKeeperDataLost,
+    &kUncleanLeaderElection, &kUpgradeForgetsOwnedPartitions,
+    &kWipedReplicaNotElected, &kWipedVoterVotes, &kZooKeeperDataLost,
 });
 // clang-format on
 

@@ -19,13 +19,14 @@ extern const Caveat kAccessRejected, kAcksZeroReconnects, kAddressUnreachable, k
     kFirstBatchOvertaken, kHeartbeatIntervalAboveSessionTimeout, kHighWatermarkWaitsForFollower,
     kIgnoredSync, kInternalTopicNeedsMoreBrokers, kInventedResponse, kLateAttemptAfterLostWrite,
     kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat, kLateMarkerEndsNextTransaction,
-    kLateOffsetCommit, kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight,
-    kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy,
-    kMarkerSkippedWithoutLeader, kMarkersSkippedAtFailover, kMoreThanFiveBatches, kNodeCannotStart,
-    kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic, kOffsetsRemoved, kOffsetsReset,
-    kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPoisonRecord, kPositionSetByApplication,
-    kProcessingExceedsPollInterval, kProcessingExceedsTransactionTimeout, kProducerIdExpired,
-    kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
+    kLateOffsetCommit, kLateUpdateMetadata, kLateWriteJoinsNextTransaction,
+    kLeadershipReturnsInFlight, kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack,
+    kMarkerCompactedBeforeCopy, kMarkerSkippedWithoutLeader, kMarkersSkippedAtFailover,
+    kMoreThanFiveBatches, kNodeCannotStart, kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic,
+    kOffsetsRemoved, kOffsetsReset, kOpenTransactionStartDeleted, kPipelineRecordsDeleted,
+    kPoisonRecord, kPositionSetByApplication, kProcessingExceedsPollInterval,
+    kProcessingExceedsTransactionTimeout, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,
+    kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
     kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kReplacedCoordinatorResponds,
@@ -35,7 +36,7 @@ extern const Caveat kAccessRejected, kAcksZeroReconnects, kAddressUnreachable, k
     kStaticMemberSkipsSecondRound, kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped,
     kTopicRecreated, kTransactionTimeoutAboveMaximum, kTransactionalIdExpired,
     kTransactionalIdShared, kTruncationIntoCompactedGap, kUncleanLeaderElection,
-    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kUpgradeForgetsOwnedPartitions, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

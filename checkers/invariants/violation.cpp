@@ -45,7 +45,8 @@ void Violations::add(Invariant invariant, ViolationAbout about, std::string expe
                     .seen_at = event_,
                     .causes = std::move(causes),
                     .partition = std::move(about.partition),
-                    .producer_id = about.producer_id});
+                    .producer_id = about.producer_id,
+                    .group = std::move(about.group)});
     if (on_violation_) on_violation_(all_.back());
 }
 

@@ -28,6 +28,7 @@ struct InvariantViolation {
     std::vector<WitnessStep> causes = {};  // Earlier events that led to the violation.
     std::string partition = {};            // The affected partition, if there is one.
     std::int64_t producer_id = -1;         // The affected producer id, or -1.
+    std::string group = {};                // See ViolationAbout::group.
 };
 
 /// Formats a violation, for example:
@@ -39,6 +40,8 @@ struct ViolationAbout {
     std::string text;            // For example, "group billing".
     std::string partition = {};  // The affected partition, if there is one.
     std::int64_t producer_id = -1;
+    /// Set only if a known cause in this group can explain the violation.
+    std::string group = {};
 };
 ViolationAbout about_partition(std::string_view partition);
 ViolationAbout about_replica(const std::string& partition, model::BrokerId broker);

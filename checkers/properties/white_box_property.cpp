@@ -187,13 +187,9 @@ Findings WhiteBoxProperty::finish(const RunState& run) {
 }
 
 Violation violation_of(const InvariantViolation& violation, const WhiteBox& box) {
-    // This invariant judges what a member received, so a cause in its group can explain it.
-    const bool concerns_member = violation.invariant == Invariant::kStaleAssignmentIgnored;
-    const std::string group =
-        concerns_member ? violation.about.substr(violation.about.find(' ') + 1) : std::string();
     return {.anomaly = row_of(violation.invariant).anomaly,
             .scope = {.partition = violation.partition,
-                      .group = group,
+                      .group = violation.group,
                       .transactional_id =
                           box.transactions().transactional_id_of(violation.producer_id)},
             .at = violation.seen_at,

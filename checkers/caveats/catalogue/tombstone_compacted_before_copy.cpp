@@ -31,7 +31,19 @@ void add_missed_tombstone(Observation& seen, state::SendRef send,
     }
 }
 
+void add_revived_members(Observation& seen) {
+    for (const RevivedMembers::Revival& each : seen.trackers().revived_members.all()) {
+        seen.add({Anomaly::kReplicaInvariant}, {.group = each.group},
+                 {each.from,
+                  fmt::format("{} loaded the removed member {}, because compaction had removed the "
+                              "member's tombstones before that broker copied them",
+                              seen.run().trace().name(each.coordinator), each.member)},
+                 each.until.value_or(kEndOfRun));
+    }
+}
+
 void observe_tombstone_compacted_before_copy(Observation& seen) {
+    add_revived_members(seen);
     if (!seen.wants(kOfMissingTombstones)) return;
     for (const auto& [send, sent] : seen.ledger().sends().tombstones()) {
         for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send))
@@ -45,9 +57,11 @@ const Caveat kTombstoneCompactedBeforeCopy{
     .info = {.id = "tombstone-compacted-before-copy",
              .kind = CaveatKind::kKafkaBug,
              .evidence = Evidence::kReproduced,
-             .summary = "A replica is away for longer than delete.retention.ms (24 hours by "
-                        "default). Compaction removes a tombstone before the replica has copied "
-                        "it. The deleted value reappears when that replica becomes the leader",
+             .summary =
+                 "A replica is away for longer than delete.retention.ms (24 hours by "
+                 "default). Compaction removes a tombstone before the replica has copied "
+                 "it. The deleted value reappears when that replica becomes the leader. "
+                 "In the model, a removed member of a group (KIP-848) reappears in the same way",
              .reference =
                  "LogCleaner.scala, Cleaner.shouldRetainRecord: only time decides. Kafka's design, "
                  "\"What guarantees does log compaction provide?\", lets only a lagging consumer "
@@ -58,7 +72,7 @@ const Caveat kTombstoneCompactedBeforeCopy{
                  "empty the disk of a broker that was away for longer than delete.retention.ms",
              .scenario = "tombstone_compacted_before_copy",
              .cause_in = CausePlace::kNodes},
-    .explains = kOfMissingTombstones,
+    .explains = kOfMissingTombstones | Anomalies{Anomaly::kReplicaInvariant},
     .observe = observe_tombstone_compacted_before_copy};
 
 }  // namespace assize::checkers

@@ -22,12 +22,14 @@ void Trackers::add_to(Router& router) {
         router.add(uncached_partitions);
         router.add(recreated_replicas);
         router.add(blocked_registrations);
+        router.add(late_metadata_updates);
     }
     const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
     if (std::ranges::none_of(run.setup().consumers, is_member)) return;
     router.add(stale_assignments);
     router.add(late_heartbeats);
     router.add(withdrawals);
+    if (!run.setup().has_zookeeper()) router.add(revived_members);
     const auto omits_epoch = [](const ConsumerSetup& each) {
         return each.membership && !each.membership->commits_leader_epoch;
     };

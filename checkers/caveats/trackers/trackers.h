@@ -6,10 +6,12 @@
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
+#include "checkers/caveats/trackers/late_metadata_updates.h"
 #include "checkers/caveats/trackers/metadata_responses.h"
 #include "checkers/caveats/trackers/node_failures.h"
 #include "checkers/caveats/trackers/outside_view.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
+#include "checkers/caveats/trackers/revived_members.h"
 #include "checkers/caveats/trackers/stale_assignments.h"
 #include "checkers/caveats/trackers/stale_end_offsets.h"
 #include "checkers/caveats/trackers/stale_partition_counts.h"
@@ -51,6 +53,8 @@ struct Trackers {
     StaleAssignments stale_assignments = {};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};
+    LateMetadataUpdates late_metadata_updates = {};
+    RevivedMembers revived_members{run};
     OutsideView outside{run};
 };
 

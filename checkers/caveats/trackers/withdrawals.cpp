@@ -35,6 +35,11 @@ void Withdrawals::on_event(const Events& event) {
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
         const bool was_classic = std::exchange(group.is_classic, changed->protocol != "consumer");
+        group.is_dead = changed->to == "Dead";
+        if (changed->from == "CompletingRebalance" && changed->to == "PreparingRebalance")
+            group.has_cleared_assignments = true;
+        if (!group.is_classic || changed->to == "Stable" || changed->to == "Empty")
+            group.has_cleared_assignments = false;
         if (was_classic || !group.is_classic) return;
         for (auto& [name, consumer] : group.consumers) {
             if (consumer.generation < changed->generation) consumer.has_missed_downgrade = true;
@@ -79,6 +84,8 @@ void Withdrawals::on(const model::MemberAssigned& payload, sim::EventId event) {
                 !now.contains(partition) && (is_late || consumer.has_missed_downgrade);
             if (has_left || is_withdrawn) {
                 all_.push_back({reason, id, partition, name, event});
+            } else if (now.empty() && group.is_dead && group.has_cleared_assignments) {
+                all_.push_back({Reason::kUpgrade, id, partition, name, event});
             } else if (!now.contains(partition) && consumer.unreported.contains(partition)) {
                 all_.push_back({Reason::kNotTakenYet, id, partition, name, event});
             }

@@ -38,6 +38,8 @@ public:
         kNotTakenYet,
         /// A downgrade of the group stored the target assignment as the member's assignment.
         kDowngrade,
+        /// An upgrade of the group converted an assignment that a rebalance had cleared.
+        kUpgrade,
     };
     struct Withdrawal {
         Reason reason;
@@ -75,6 +77,10 @@ private:
     };
     struct Group {
         bool is_classic = true;
+        /// True from an interrupted CompletingRebalance until the group has assignments again.
+        bool has_cleared_assignments = false;
+        /// True if the last state is Dead. An upgrade reports the converted members in that state.
+        bool is_dead = false;
         std::int32_t coordinator_epoch = -1;
         std::map<std::string, Consumer> consumers = {};  // By process.
         /// Both maps use the member id as the key. `stored` has the last assigned partitions.

@@ -86,8 +86,12 @@ void GroupChecker::forget_assignments(std::string_view topic, Group& group) {
 
 void GroupChecker::violate(Invariant invariant, const Group& group, std::string expected,
                            std::string observed, sim::EventId witness) {
-    violations_.add(invariant, {fmt::format("group {}", group.id)}, std::move(expected),
-                    std::move(observed), {witness});
+    ViolationAbout about{fmt::format("group {}", group.id)};
+    // A correct coordinator can load conflicting members from a log that lacks records.
+    if (invariant == Invariant::kOneMemberPerPartition || invariant == Invariant::kUniqueMemberIds)
+        about.group = group.id;
+    violations_.add(invariant, std::move(about), std::move(expected), std::move(observed),
+                    {witness});
 }
 
 // --- States and generations.

@@ -71,9 +71,11 @@ void ClientGuards::check_assignment(const PartitionAssigned& event) {
     if (stored == assignments_.end() || modern_groups_.contains(event.group) ||
         names_in(stored->second).contains(event.partition))
         return;
-    violations_.add(Invariant::kStaleAssignmentIgnored, {fmt::format("group {}", event.group)},
-                    fmt::format("[{}] in generation {}", stored->second, event.generation),
-                    fmt::format("{} takes {}", event.member, event.partition));
+    violations_.add(
+        Invariant::kStaleAssignmentIgnored,
+        {.text = fmt::format("group {}", event.group), .group = std::string(event.group)},
+        fmt::format("[{}] in generation {}", stored->second, event.generation),
+        fmt::format("{} takes {}", event.member, event.partition));
 }
 
 /// A client forgets its leader epochs when a topic has an error, and when it bootstraps again. A

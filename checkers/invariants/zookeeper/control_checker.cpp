@@ -202,8 +202,10 @@ void ControlChecker::add_disagreements(const std::string& name, const Broker& br
             const bool has_role = broker_lists::contains(partition.replicas, broker.id);
             const bool is_role_wrong = has_role && replica.leader != leader;
             if (!is_role_wrong && replica.cached_leader == *leader) continue;
+            // The owner of a wrong cache is the `peer`. As the `node`, it would be excused by each
+            // cause that keeps a node from recovering, such as a failed log directory.
             all.push_back(
-                {{.partition = label},
+                {{.partition = label, .peer = is_role_wrong ? "" : name},
                  fmt::format("broker {} leads {}, but the {} of {} has the leader {}", *leader,
                              label, is_role_wrong ? "replica" : "metadata cache", name,
                              is_role_wrong ? replica.leader.value_or(-1) : replica.cached_leader),

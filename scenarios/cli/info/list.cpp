@@ -121,8 +121,10 @@ reports::Document scenarios_document(const std::string& chosen) {
         const auto found = std::ranges::find(all, name, &LibraryScenario::name);
         if (found != all.end()) first.push_back({found->name, found->title});
     }
-    for (const auto& [group, about] : kScenarioGroups)
-        groups.push_back({group, std::to_string(scenarios_in(group, all).size()), about});
+    for (const auto& [group, about] : kScenarioGroups) {
+        const std::size_t count = scenarios_in(group, all).size();
+        if (count > 0) groups.push_back({group, std::to_string(count), about});
+    }
     if (chosen.empty()) {
         document.heading("Start with these scenarios");
         document.table({}, std::move(first));
@@ -130,7 +132,7 @@ reports::Document scenarios_document(const std::string& chosen) {
         document.table({}, std::move(groups));
     }
     for (const auto& [group, about] : kScenarioGroups) {
-        if (!chosen.empty() && chosen != group) continue;
+        if (chosen.empty() ? scenarios_in(group, all).empty() : chosen != group) continue;
         document.heading(fmt::format("{}: {}", group, about),
                          chosen.empty() ? Level::kDetail : Level::kMain);
         document.table({}, scenarios_in(group, all));

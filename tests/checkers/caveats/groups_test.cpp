@@ -6,6 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/group/group_script.h"
+#include "tests/checkers/properties/scripted_trial.h"
 
 namespace assize::checkers {
 namespace {
@@ -326,6 +327,88 @@ std::string handover_after_election_of(std::optional<std::int32_t> leader) {
 TEST(GroupCaveats, a_position_awaits_its_validation_by_an_elected_broker_that_never_takes_over) {
     EXPECT_EQ(handover_after_election_of(2), "violated auto-commit-skips-unvalidated-position");
     EXPECT_EQ(handover_after_election_of(std::nullopt), "violated*");
+}
+
+/// Broker 2 copies the removal of a member at once, and broker 3 only after a cleaning.
+class RemovedMemberTrial : public ScriptedTrial {
+public:
+    RemovedMemberTrial(std::int64_t hours_until_cleaning, const char* coordinator,
+                       const char* loaded_member)
+        : ScriptedTrial(with_group()) {
+        use_partition("__consumer_offsets-0");
+        begin();
+        append(1, 0, 0, model::AppendedBy::kCoordinator);
+        remove_at("broker-1");
+        copy(2, 0, 0);
+        wait(sim::Duration::seconds(3600 * hours_until_cleaning));
+        compact(1, 1);
+        copy(3, 0, 0);
+        tell(coordinator, model::CoordinatorLoaded{"__consumer_offsets-0", 1, 1, 1, 0});
+        tell(coordinator, model::GroupMemberAdded{"billing", loaded_member, "", 1});
+        tell(coordinator,
+             model::GroupStateChanged{"billing", "consumer", 1, "", "Stable", 1, 1, "loaded"});
+    }
+
+    void remove_at(const char* broker) {
+        tell(broker, model::GroupMemberRemoved{"billing", "gone", 1,
+                                               model::MemberRemoval::kSessionExpired});
+    }
+    std::string causes(const char* group = "billing") const {
+        return caveats(Anomaly::kReplicaInvariant, {.group = group});
+    }
+
+private:
+    static RunConfig with_group() {
+        RunConfig setup = usual();
+        setup.consumers = GroupScript::members(CommitTime::kAfterProcessing).consumers;
+        return setup;
+    }
+};
+
+TEST(MissedTombstoneOfMember, explains_conflicts_in_its_group_until_the_next_removal) {
+    RemovedMemberTrial trial(25, "broker-3", "gone");
+    EXPECT_EQ(trial.causes(), "tombstone-compacted-before-copy");
+    EXPECT_EQ(trial.causes("other"), "");
+    trial.remove_at("broker-3");
+    EXPECT_EQ(trial.causes(), "");
+}
+
+TEST(MissedTombstoneOfMember, needs_an_expired_tombstone_a_late_copy_and_the_loaded_member) {
+    EXPECT_EQ(RemovedMemberTrial(23, "broker-3", "gone").causes(), "");
+    EXPECT_EQ(RemovedMemberTrial(25, "broker-2", "gone").causes(), "");
+    EXPECT_EQ(RemovedMemberTrial(25, "broker-3", "another").causes(), "");
+}
+
+class UpgradedGroupTest : public testing::Test, public GroupScript {
+protected:
+    void enter(std::string_view from, std::string_view to, std::int32_t generation,
+               std::string_view protocol = "classic") {
+        tell("broker-1",
+             model::GroupStateChanged{"billing", protocol, 0, from, to, generation, 2, "test"}, {});
+    }
+    void own(std::string_view consumer, std::int32_t generation) {
+        tell(consumer, model::PartitionAssigned{"billing", "orders-0", consumer, generation}, {});
+    }
+    /// The upgrade gives consumer-1 an empty assignment, although it owns the partition.
+    std::string status_after_rebalance_from(std::string_view state) {
+        own("consumer-1", 1);
+        enter("", state, 1);
+        enter(state, "PreparingRebalance", 1);
+        enter("PreparingRebalance", "Dead", 1);
+        tell("broker-1", model::MemberAssigned{"billing", "consumer-1", 0, 1, ""}, {});
+        enter("", "Reconciling", 2, "consumer");
+        own("consumer-2", 2);
+        return status(Property::kSingleOwner);
+    }
+};
+
+TEST_F(UpgradedGroupTest, forgets_the_owners_after_an_interrupted_rebalance) {
+    EXPECT_EQ(status_after_rebalance_from("CompletingRebalance"),
+              "violated* upgrade-forgets-owned-partitions");
+}
+
+TEST_F(UpgradedGroupTest, has_to_keep_the_owners_in_any_other_rebalance) {
+    EXPECT_EQ(status_after_rebalance_from("Stable"), "violated*");
 }
 
 }  // namespace

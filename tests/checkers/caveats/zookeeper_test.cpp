@@ -323,5 +323,53 @@ TEST(CaveatsOfKraft, explain_nothing_with_zookeeper) {
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
 }
 
+class MetadataUpdatesTest : public CaveatsWithZooKeeper {
+protected:
+    void receive(std::int32_t id) {
+        trial.tell("broker-2",
+                   model::MessageReceived{"UpdateMetadata", model::MessageSide::kRequest,
+                                          trial.host("broker-1"), id, 50});
+    }
+    void apply(std::int32_t leader_epoch, std::int32_t controller_epoch = 1) {
+        trial.tell("broker-2",
+                   model::ControlRequestHandled{2, model::ControlRequest::kUpdateMetadata, 1,
+                                                controller_epoch, 0, "NONE"});
+        trial.tell("broker-2", model::PartitionMetadataCached{
+                                   2, controller_epoch, "orders", 0, 1, leader_epoch, {1}});
+    }
+    std::string caveats_of_cache(const char* broker) {
+        return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0", .peer = broker});
+    }
+};
+
+TEST_F(MetadataUpdatesTest, an_overtaken_request_explains_one_cache_until_its_next_update) {
+    receive(1);
+    receive(2);
+    apply(5);
+    apply(4);
+    EXPECT_EQ(caveats_of_cache("broker-2"), "late-update-metadata");
+    EXPECT_EQ(caveats_of_cache("broker-3"), "");
+    EXPECT_EQ(caveats_of_cache(""), "") << "the role of a replica";
+    receive(3);
+    apply(5);
+    EXPECT_EQ(caveats_of_cache("broker-2"), "");
+}
+
+TEST_F(MetadataUpdatesTest, an_older_state_in_a_later_request_has_no_excuse) {
+    receive(1);
+    apply(5);
+    receive(2);
+    apply(4);
+    EXPECT_EQ(caveats_of_cache("broker-2"), "");
+}
+
+TEST_F(MetadataUpdatesTest, a_request_of_a_former_controller_has_no_excuse) {
+    receive(1);
+    receive(2);
+    apply(5, 2);
+    apply(4, 1);
+    EXPECT_EQ(caveats_of_cache("broker-2"), "");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -33,20 +33,20 @@ TEST(SumUp, all_that_holds_or_was_never_put_to_the_test_makes_a_run_that_held) {
     EXPECT_EQ(result({}), Result::kHeld);
 }
 
-TEST(SumUp, a_promise_that_is_broken_makes_a_run_that_is_violated) {
+TEST(SumUp, a_guarantee_that_is_broken_makes_a_run_that_is_violated) {
     EXPECT_EQ(result({property("a", Status::kHeld), property("b", Status::kViolated)}),
               Result::kViolated);
     EXPECT_EQ(result({property("a", Status::kUndecided), property("b", Status::kViolated)}),
               Result::kViolated);
 }
 
-TEST(SumUp, what_was_not_promised_does_not_count) {
+TEST(SumUp, what_was_not_guaranteed_does_not_count) {
     EXPECT_EQ(result({property("a", Status::kViolated, Guaranteed::kNo),
                       property("b", Status::kUndecided, Guaranteed::kNo)}),
               Result::kHeld);
 }
 
-TEST(SumUp, a_promise_that_cannot_be_decided_leaves_the_run_undecided) {
+TEST(SumUp, a_guarantee_that_cannot_be_decided_leaves_the_run_undecided) {
     EXPECT_EQ(result({property("a", Status::kHeld), property("b", Status::kUndecided)}),
               Result::kUndecided);
 }
@@ -68,7 +68,7 @@ TEST(SumUp, what_is_expected_to_break_and_holds_is_a_violation) {
               Result::kViolated);
 }
 
-TEST(SumUp, an_expectation_to_hold_that_breaks_is_a_violation_even_without_a_promise) {
+TEST(SumUp, an_expectation_to_hold_that_breaks_is_a_violation_even_without_a_guarantee) {
     EXPECT_EQ(result({property("a", Status::kViolated, Guaranteed::kNo)}, {{"a", Status::kHeld}}),
               Result::kViolated);
 }
@@ -170,7 +170,7 @@ protected:
     std::vector<Property> broken;
 };
 
-TEST_F(JudgeThatStops, the_first_broken_promise_is_reported_at_once_and_no_other) {
+TEST_F(JudgeThatStops, the_first_broken_guarantee_is_reported_at_once_and_no_other) {
     trial.begin();
     trial.append(1, 0, 0);
     EXPECT_THAT(broken, ElementsAre());
@@ -183,7 +183,7 @@ TEST_F(JudgeThatStops, the_first_broken_promise_is_reported_at_once_and_no_other
     EXPECT_EQ(trial.finish().leading()->name, "control.one-leader-per-epoch");
 }
 
-TEST_F(JudgeThatStops, what_is_not_promised_stops_nothing) {
+TEST_F(JudgeThatStops, what_is_not_guaranteed_stops_nothing) {
     trial.begin();
     trial.write_one(0);
     trial.elect(2, 1, {2, 3});

@@ -139,7 +139,7 @@ TEST_F(DecisionTest, a_caveat_explains_no_anomaly_that_it_does_not_list) {
     EXPECT_EQ(in_short(decide({"limit"}, {}, Anomaly::kPollSkip).properties[0]), "violated*");
 }
 
-TEST_F(DecisionTest, a_doubt_hides_no_broken_promise) {
+TEST_F(DecisionTest, a_doubt_hides_no_broken_guarantee) {
     doubts = {loss_of("doubt")};
     EXPECT_EQ(outcome({}), "undecided*: undecided");
     EXPECT_EQ(outcome({"bug"}), "violated* bug: violated");

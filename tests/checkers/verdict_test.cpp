@@ -41,7 +41,7 @@ TEST(Lead, is_nothing_when_nobody_was_harmed) {
     EXPECT_EQ(lead({judged("a", Status::kHeld)}, {}), Found(Lead::Kind::kNothing, ""));
 }
 
-TEST(Lead, is_the_broken_promise_that_did_the_worst_harm) {
+TEST(Lead, is_the_broken_guarantee_that_did_the_worst_harm) {
     const std::vector<PropertyVerdict> broken{judged("control", Status::kViolated),
                                               judged("loss", Status::kViolated),
                                               judged("order", Status::kViolated)};
@@ -50,7 +50,7 @@ TEST(Lead, is_the_broken_promise_that_did_the_worst_harm) {
     EXPECT_EQ(lead(broken, {}), Found(Lead::Kind::kBroken, "control"));
 }
 
-TEST(Lead, is_a_loss_that_nothing_promised_to_prevent) {
+TEST(Lead, is_a_loss_that_nothing_guaranteed_to_prevent) {
     const auto loss = judged("loss", Status::kViolated, Guaranteed::kNo);
     EXPECT_EQ(lead({loss, judged("a", Status::kHeld)}, {impact(Impact::kLost, "loss")}),
               Found(Lead::Kind::kRecords, "loss"));
@@ -79,7 +79,7 @@ TEST(Lead, is_an_expectation_that_is_not_met) {
               Found(Lead::Kind::kNotAsExpected, ""));
 }
 
-TEST(Lead, is_an_open_question_before_what_is_stuck_or_refused) {
+TEST(Lead, is_an_open_question_before_what_is_stuck_or_rejected) {
     const auto open = judged("a", Status::kUndecided);
     EXPECT_EQ(lead({open}, {impact(Impact::kStuck, "a"), impact(Impact::kRefused)}),
               Found(Lead::Kind::kUndecided, "a"));
@@ -103,7 +103,7 @@ TEST(UncheckedRecords, are_not_hidden_by_a_loss_that_kafka_allows) {
     EXPECT_NE(why_undecided(verdict), "");
 }
 
-TEST(Strictness, accepts_refusals_and_elections_alone) {
+TEST(Strictness, accepts_rejections_and_elections_alone) {
     EXPECT_FALSE(has_impact_beyond_rejections({}));
     EXPECT_FALSE(has_impact_beyond_rejections(
         {.impacts = {impact(Impact::kRefused), impact(Impact::kUnstable)}}));

@@ -48,7 +48,7 @@ TEST(MessageJson, fields_left_out_have_their_defaults) {
     EXPECT_EQ(*request, wire::FetchRequest());
 }
 
-TEST(MessageJson, an_answer_has_the_fields_of_its_version_in_their_order) {
+TEST(MessageJson, a_response_has_the_fields_of_its_version_in_their_order) {
     wire::MetadataResponse response;
     response.cluster_id = "c";
     response.brokers.emplace_back().host = "h";
@@ -74,7 +74,7 @@ TEST(MessageJson, tagged_fields_are_told_when_they_differ_from_their_default) {
               R"({"epoch":3,"endOffset":-1})");
 }
 
-TEST(MessageJson, a_wrong_body_is_refused_in_words) {
+TEST(MessageJson, a_wrong_body_is_rejected_in_words) {
     EXPECT_EQ(error_of("FetchRequest", R"({"topics":[{"nam":"a"}]})", 12),
               "FetchRequest.topics[0] has no field nam");
     EXPECT_EQ(error_of("FetchRequest", R"({"maxWaitMs":"soon"})", 12),

@@ -67,7 +67,7 @@ TEST(ConformancePlayer, sends_requests_and_waits_for_them_by_name) {
     EXPECT_EQ(found[0].difference, (Difference{"/errorCode", "1", "0"}));
 }
 
-TEST(ConformancePlayer, tells_a_closed_connection_from_an_answer_that_does_not_come) {
+TEST(ConformancePlayer, tells_a_closed_connection_from_a_response_that_does_not_come) {
     EXPECT_TRUE(played(R"({"bytes":"fffffff0","answer":"closed"})").empty());
     EXPECT_TRUE(played(R"({"bytes":"00","within_ms":50,"answer":"none"})").empty());
 }

@@ -13,7 +13,7 @@ TEST(UuidTest, text_is_url_safe_base64_of_its_sixteen_bytes_without_padding) {
               "ASNFZ4mrze_-3LqYdlQyEA");
 }
 
-TEST(UuidTest, text_is_read_back_and_anything_else_refused) {
+TEST(UuidTest, text_is_read_back_and_anything_else_rejected) {
     for (const Uuid uuid : {Uuid(), Uuid(~0ull, ~0ull), Uuid(0x0123456789abcdefull, 77)}) {
         EXPECT_EQ(uuid_from_string(to_string(uuid)), uuid);
     }

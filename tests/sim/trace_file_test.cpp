@@ -47,7 +47,7 @@ protected:
     Trace trace_;
 };
 
-TEST_F(TraceFileTest, a_line_says_all_that_a_fact_says) {
+TEST_F(TraceFileTest, a_line_says_all_that_an_event_says) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);
     trace_.add_process("b\"1");
@@ -98,7 +98,7 @@ TEST_F(TraceFileTest, each_frame_can_be_found_by_its_index_and_read_alone) {
     EXPECT_EQ(next_id, 30'001u);
 }
 
-TEST_F(TraceFileTest, a_lent_file_has_all_facts_so_far_and_ends_as_any_other) {
+TEST_F(TraceFileTest, a_lent_file_has_all_events_so_far_and_ends_as_any_other) {
     auto lent = TraceFile::create(path_, trace_);
     auto other = TraceFile::create(folder_ / "other", trace_);
     for (std::size_t events = 1; events <= 3; ++events) {

@@ -71,7 +71,7 @@ TEST(Trace, the_hash_of_a_trace_is_the_same_on_every_machine) {
     EXPECT_EQ(trace.hash(), 4098945034231835206u);
 }
 
-TEST(Trace, every_part_of_a_fact_is_in_the_hash) {
+TEST(Trace, every_part_of_an_event_is_in_the_hash) {
     const About plain{.changed = Changed::kYes};
     const Instant at = Instant::origin() + 1_ms;
     const std::uint64_t hash = hash_of(kPainted, at, plain);
@@ -91,7 +91,7 @@ TEST(Trace, every_part_of_a_fact_is_in_the_hash) {
     EXPECT_NE(hash_of(kPainted, at, plain, Emitter{ProcessId(0), IncarnationId(1)}), hash);
 }
 
-TEST(Trace, subscribers_see_each_fact_with_its_type) {
+TEST(Trace, subscribers_see_each_event_with_its_type) {
     struct Greens final : TraceSubscriber {
         void on_event(const Event& event) override {
             if (const auto* painted = event.as<Painted>()) areas.push_back(painted->area);

@@ -46,7 +46,7 @@ private:
     const char** farthest_;
 };
 
-bool concerns_number(char character) {
+bool is_number_character(char character) {
     return (character >= '0' && character <= '9') || character == '-' || character == '+' ||
            character == '.' || character == 'e' || character == 'E';
 }
@@ -110,7 +110,7 @@ private:
     // The parser reads one character past a number to find the end of the number. This function
     // moves `seen_` back by that character.
     void give_back_after_number() {
-        if (seen_ != line_.data() && !concerns_number(seen_[-1])) --seen_;
+        if (seen_ != line_.data() && !is_number_character(seen_[-1])) --seen_;
     }
     SourcePosition place_of(const char* at) const {
         const auto count = std::max<std::ptrdiff_t>(0, at - line_.data());

@@ -174,8 +174,8 @@ EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
 constexpr FaultWords kRefuseWords{"refuse to connect to $1", "refused connections",
                                   "connections to $1 are refused(for)"};
 
-EffectResult make_effect(const fault::Refuse& reject, const FaultTools& tools) {
-    const auto names = TRY(resolve(tools.world, reject.target));
+EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
+    const auto names = TRY(resolve(tools.world, refuse.target));
     const World& world = tools.world;
     return of_rules(tools.world, names, described(kRefuseWords, in_words(names)), [&world, names] {
         std::vector<std::unique_ptr<sim::Rule>> rules;

@@ -29,7 +29,7 @@ TEST(TransactionAccount, a_decision_that_a_new_coordinator_replaces_does_not_cou
     EXPECT_TRUE(account.unfinished("t"));
 }
 
-TEST(TransactionAccount, the_refused_commit_of_a_fenced_producer_is_not_that_of_its_successor) {
+TEST(TransactionAccount, the_rejected_commit_of_a_fenced_producer_is_not_that_of_its_successor) {
     TransactionAccount account;
     tell_transaction(account, 0, {"Ongoing", "PrepareAbort", "CompleteAbort"}, "started again");
     EXPECT_FALSE(account.unfinished("t"));

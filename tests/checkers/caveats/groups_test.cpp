@@ -294,7 +294,7 @@ std::string handover_after_fetch_error(std::string_view error) {
     return script.status(Property::kOrderlyHandover);
 }
 
-TEST(GroupCaveats, a_position_awaits_its_validation_after_a_replaced_leader_has_refused_a_fetch) {
+TEST(GroupCaveats, a_position_awaits_its_validation_after_a_replaced_leader_has_rejected_a_fetch) {
     EXPECT_EQ(handover_after_fetch_error("FENCED_LEADER_EPOCH"),
               "violated auto-commit-skips-unvalidated-position");
     EXPECT_EQ(handover_after_fetch_error("REQUEST_TIMED_OUT"), "violated*");

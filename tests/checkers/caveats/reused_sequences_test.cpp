@@ -99,7 +99,7 @@ std::string survival_after_gap(std::int64_t third_sequence) {
     return script.status(Property::kAckedSurvives);
 }
 
-TEST(ReusedSequences, a_batch_that_was_written_after_a_refused_one_may_share_its_numbers) {
+TEST(ReusedSequences, a_batch_that_was_written_after_a_rejected_one_may_share_its_numbers) {
     EXPECT_EQ(survival_after_gap(1), "violated* failed-batch-sequence-reused");
     EXPECT_EQ(survival_after_gap(2), "violated*");
 }

@@ -387,7 +387,7 @@ void fail_batch(ScriptedTrial& trial, std::string_view error) {
                                                         .maybe_written = false});
 }
 
-TEST(StuckClients, timestamps_may_be_refused_only_after_clock_jumps_of_an_hour) {
+TEST(StuckClients, timestamps_may_be_rejected_only_after_clock_jumps_of_an_hour) {
     ScriptedTrial trial(with_worker());
     trial.begin();
     trial.jump_clock("producer-1", sim::Duration::seconds(2000));
@@ -484,7 +484,7 @@ TEST(StuckClients, only_repeated_expiries_of_an_idle_transactional_id_stop_a_wor
     EXPECT_EQ(caveats_of_billing(trial), "") << "it has made progress";
 }
 
-TEST(StuckClients, a_producer_may_be_refused_only_for_a_timeout_above_the_maximum) {
+TEST(StuckClients, a_producer_may_be_rejected_only_for_a_timeout_above_the_maximum) {
     for (const std::int64_t timeout : {900, 901}) {
         RunConfig setup = with_worker();
         setup.producers[0].transactional_id = "pay";

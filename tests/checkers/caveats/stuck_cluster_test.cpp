@@ -98,7 +98,7 @@ TEST_F(RecoveryAfterFaults, a_partition_of_a_deleted_topic_needs_no_leader) {
     EXPECT_EQ(trial.about(Property::kClusterRecovers).status, Status::kHeld);
 }
 
-TEST(RecoveryWithRareHeartbeats, is_promised_only_if_a_session_lasts_until_the_next_one) {
+TEST(RecoveryWithRareHeartbeats, is_guaranteed_only_if_a_session_lasts_until_the_next_one) {
     const auto status_with = [](sim::Duration session) {
         RunConfig setup = ScriptedTrial::usual();
         setup.cluster.heartbeat_interval = sim::Duration::seconds(2);
@@ -140,7 +140,7 @@ TEST_F(RecoveryAfterFaults, a_later_election_does_not_change_the_reason) {
     EXPECT_EQ(trial.status(Property::kClusterRecovers), "violated corrupt-record");
 }
 
-TEST_F(RecoveryAfterFaults, a_follower_may_refuse_a_batch_only_after_delete_records) {
+TEST_F(RecoveryAfterFaults, a_follower_may_reject_a_batch_only_after_delete_records) {
     trial.tell("broker-3", model::FetcherStopped{.broker = model::BrokerId(3),
                                                  .topic_id = ScriptedTrial::kTopicId,
                                                  .leader = model::BrokerId(1),
@@ -270,7 +270,7 @@ TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that
     EXPECT_EQ(caveats_of("broker-2"), "");
 }
 
-TEST_F(RecoveryAfterFaults, writes_are_refused_only_if_fewer_replicas_run_than_the_minimum) {
+TEST_F(RecoveryAfterFaults, writes_are_rejected_only_if_fewer_replicas_run_than_the_minimum) {
     trial.crash("broker-3");
     trial.decide({.isr = {1}});
     EXPECT_EQ(caveats_of_group(), "") << "broker 2 can join";

@@ -42,7 +42,7 @@ bool is_guaranteed(const Contract& contract, Property property) {
     return contract.of(property).guaranteed == Guaranteed::kYes;
 }
 
-TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
+TEST(Contract, what_a_producer_is_guaranteed_follows_from_its_settings) {
     for (const Row& row : kTable) {
         RunConfig setup = ScriptedTrial::usual();
         setup.producers = {row.producer};
@@ -58,7 +58,7 @@ TEST(Contract, what_a_producer_is_promised_follows_from_its_settings) {
     }
 }
 
-TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
+TEST(Contract, unconditional_guarantees_are_guaranteed_under_any_configuration) {
     for (const Row& row : kTable) {
         RunConfig setup = ScriptedTrial::usual();
         setup.producers = {row.producer};
@@ -75,7 +75,7 @@ TEST(Contract, unconditional_guarantees_are_promised_under_any_configuration) {
     }
 }
 
-TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
+TEST(Contract, what_is_guaranteed_to_one_producer_is_guaranteed_in_the_run) {
     RunConfig setup = ScriptedTrial::usual();
     setup.producers = {producer(1, 9, 5, false), producer(-1, 9, 5, false)};
     setup.producers[1].name = "producer-2";
@@ -89,7 +89,7 @@ TEST(Contract, what_is_promised_to_one_producer_is_promised_in_the_run) {
     }
 }
 
-TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
+TEST(Contract, recovery_is_guaranteed_once_the_faults_are_healed) {
     ScriptedTrial trial;
     trial.phase(model::Phase::kFaults);
     EXPECT_FALSE(is_guaranteed(trial.judge().contract(), Property::kClusterRecovers));
@@ -101,7 +101,7 @@ TEST(Contract, recovery_is_promised_once_the_faults_are_healed) {
 
 // --- Faults.
 
-TEST(Contract, faults_change_no_promise) {
+TEST(Contract, faults_change_no_guarantee) {
     RunConfig setup = ScriptedTrial::usual();
     setup.producers = {{.name = "producer-1", .retries = 0}};
     setup.nodes[1].is_voter = setup.nodes[2].is_voter = false;

@@ -45,7 +45,7 @@ protected:
     Noting<EventOf<sim::HostBooted, model::TopicDeleted>> deletions_and_world{"third", seen};
 };
 
-TEST_F(RouterTest, gives_checkers_the_facts_that_they_list_in_the_order_in_which_they_were_added) {
+TEST_F(RouterTest, gives_checkers_the_events_that_they_list_in_the_order_in_which_they_were_added) {
     for (int i = 0; i < 2; ++i) {
         tell(model::TopicDeleted{});
         tell(model::TopicCreated{});
@@ -58,7 +58,7 @@ TEST_F(RouterTest, gives_checkers_the_facts_that_they_list_in_the_order_in_which
     EXPECT_EQ(seen, twice);
 }
 
-TEST(EventOf, can_be_handed_only_to_parts_whose_facts_it_lists) {
+TEST(EventOf, can_be_handed_only_to_parts_whose_events_it_lists) {
     using Whole = EventOfAll<EventOf<sim::HostBooted, model::TopicDeleted>, model::RpcEvents>;
     static_assert(Whole::kLists<sim::HostBooted> && Whole::kLists<model::MessageSent>);
     static_assert(std::is_convertible_v<Whole, EventOf<model::TopicDeleted>>);

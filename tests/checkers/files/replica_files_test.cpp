@@ -82,7 +82,7 @@ TEST_F(ReplicaFilesTest, another_record_at_a_committed_offset_is_a_violation) {
     EXPECT_FALSE(sim::contains(verdict_.not_checked, "replication.log-matching"));
 }
 
-TEST_F(ReplicaFilesTest, agreement_is_not_promised_after_an_unclean_election) {
+TEST_F(ReplicaFilesTest, agreement_is_not_guaranteed_after_an_unclean_election) {
     partition_.had_unclean_election = true;
     add(kLeader, whole_);
     add(kInSync, stored(0) + stored(1) + stored(2, 1, 7));

@@ -418,7 +418,7 @@ KafkaContract contract_of(const std::string& text) {
     return *contract;
 }
 
-TEST(Contract, what_was_not_promised_is_no_anomaly) {
+TEST(Contract, what_was_not_guaranteed_is_no_anomaly) {
     const Ops lost = with_polls(kThreeSends, "[[10 1] [13 3]]");
     const Ops twice = with_polls(kThreeSends, "[[10 1] [11 2] [13 3] [14 1]]");
     const Ops aborted =

@@ -233,7 +233,7 @@ TEST(MetadataDurable, rejects_what_fewer_have_or_what_differs) {
                        }}});
 }
 
-TEST(MetadataDurable, is_promised_as_long_as_no_voter_without_its_disk_decides_an_election) {
+TEST(MetadataDurable, is_guaranteed_as_long_as_no_voter_without_its_disk_decides_an_election) {
     Quorum quorum;
     quorum.trial.wipe("broker-3");
     quorum.commit(1, 1);  // It goes down.
@@ -241,7 +241,7 @@ TEST(MetadataDurable, is_promised_as_long_as_no_voter_without_its_disk_decides_a
     EXPECT_EQ(in_short(verdict), "violated*");
 }
 
-TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost_its_disk) {
+TEST(OneLeaderPerEpoch, is_guaranteed_to_quorum_and_partitions_though_a_voter_lost_its_disk) {
     Quorum quorum;
     quorum.trial.wipe("broker-3");
     quorum.tell(

@@ -140,7 +140,7 @@ TEST(Lifecycle, heartbeats_come_every_interval_once_it_runs) {
     EXPECT_EQ(world.controllers.beats.size(), 10u);
 }
 
-TEST(Lifecycle, a_refused_registration_is_tried_again_after_the_heartbeat_interval) {
+TEST(Lifecycle, a_rejected_registration_is_tried_again_after_the_heartbeat_interval) {
     World world;
     world.controllers.registration_errors.assign(8, ErrorCode::kDuplicateBrokerRegistration);
     world.state_after(59_s);

@@ -187,7 +187,7 @@ TEST(Consumer, follows_the_leader_and_finds_its_position_still_good) {
     EXPECT_EQ(values, (Texts{"0=a", "1=b"}));
 }
 
-TEST(Consumer, goes_on_at_the_new_leader_that_a_refusal_names_at_once) {
+TEST(Consumer, goes_on_at_the_new_leader_that_a_rejection_names_at_once) {
     ConsumerWorld world;
     world.config.fetch_max_wait = 10_ms;
     world.cluster.append("orders", 0, "a");

@@ -80,7 +80,7 @@ TEST(IdempotentProducer, keeps_the_order_with_five_requests_in_flight) {
     EXPECT_EQ(world.cluster.values("orders"), numbers_below(20));
 }
 
-TEST(IdempotentProducer, begins_a_new_epoch_after_a_batch_that_was_refused_for_good) {
+TEST(IdempotentProducer, begins_a_new_epoch_after_a_batch_that_was_rejected_for_good) {
     IdempotentWorld world;
     Epochs epochs;
     world.cluster.sim.trace().subscribe(epochs);

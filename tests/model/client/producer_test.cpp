@@ -147,7 +147,7 @@ TEST(Producer, a_retriable_error_is_retried_until_it_goes_well) {
     EXPECT_EQ(world.cluster.produce_requests, 3u);
 }
 
-TEST(Producer, an_answer_that_is_lost_leads_to_a_duplicate_without_idempotence) {
+TEST(Producer, a_response_that_is_lost_leads_to_a_duplicate_without_idempotence) {
     ProducerWorld world;
     world.cluster.produce_script = {{.close = true}};
     EXPECT_EQ(world.send_one(), "offset 1");
@@ -229,7 +229,7 @@ TEST(Producer, asks_for_a_leader_that_it_forgot_while_the_batch_was_in_flight) {
     EXPECT_EQ(after, "offset 0");
 }
 
-TEST(Producer, a_refused_batch_goes_to_the_leader_that_the_refusal_names_at_once) {
+TEST(Producer, a_rejected_batch_goes_to_the_leader_that_the_rejection_names_at_once) {
     ProducerWorld world;
     sim::Duration took = 0_s;
     world.run(100_s, [&](sim::Fiber& fiber, Producer& producer) {
@@ -363,7 +363,7 @@ TEST(Producer, the_parts_of_a_split_batch_expire_at_its_time_even_behind_a_later
     });
 }
 
-TEST(Producer, facts_say_by_their_users_numbers_which_records_a_batch_holds_split_or_not) {
+TEST(Producer, events_say_by_their_users_numbers_which_records_a_batch_holds_split_or_not) {
     ProducerWorld world;
     NumbersSent sent;
     world.cluster.sim.trace().subscribe(sent);
@@ -386,7 +386,7 @@ TEST(Producer, facts_say_by_their_users_numbers_which_records_a_batch_holds_spli
     EXPECT_EQ(parts, "[3..3][4..4][][5..5][9..9]");
 }
 
-TEST(Producer, a_record_beyond_max_request_size_is_refused) {
+TEST(Producer, a_record_beyond_max_request_size_is_rejected) {
     ProducerWorld world;
     world.run(10_s, [&](sim::Fiber& fiber, Producer& producer) {
         const auto sent = producer.send(fiber, record(std::string(2'000'000, 'a')));

@@ -132,7 +132,7 @@ TEST(ClusterAclsTest, a_controller_decides_only_for_super_users_until_it_has_loa
     }
 }
 
-TEST(ClusterAclsTest, an_invalid_acl_of_a_new_cluster_is_refused) {
+TEST(ClusterAclsTest, an_invalid_acl_of_a_new_cluster_is_rejected) {
     ClusterConfig config = with_authorizer(1, 1);
     config.acls.front().principal = "alice";
     const auto error = check(config);

@@ -33,7 +33,7 @@ void expect_names(const std::string& message, const std::vector<std::string>& wo
     }
 }
 
-TEST(BadInput, a_cluster_with_a_value_out_of_range_is_refused_and_the_range_named) {
+TEST(BadInput, a_cluster_with_a_value_out_of_range_is_rejected_and_the_range_named) {
     ClusterConfig config = ClusterConfig::separate(3, 3);
     config.settings["num.partitions"] = "0";
     sim::Simulation simulation({.seed = 1});
@@ -43,7 +43,7 @@ TEST(BadInput, a_cluster_with_a_value_out_of_range_is_refused_and_the_range_name
     expect_names(cluster.error().message, {"num.partitions", "0", "at least 1"});
 }
 
-TEST(BadInput, a_cluster_with_a_feature_level_that_there_is_not_is_refused_and_the_range_named) {
+TEST(BadInput, a_cluster_with_a_feature_level_that_there_is_not_is_rejected_and_the_range_named) {
     ClusterConfig config = ClusterConfig::separate(3, 3);
     config.features["eligible.leader.replicas.version"] = 2;
     sim::Simulation simulation({.seed = 1});
@@ -53,7 +53,7 @@ TEST(BadInput, a_cluster_with_a_feature_level_that_there_is_not_is_refused_and_t
     expect_names(cluster.error().message, {"eligible.leader.replicas.version", "2", "[0, 1]"});
 }
 
-TEST(BadInput, a_topic_with_more_replicas_than_brokers_is_refused) {
+TEST(BadInput, a_topic_with_more_replicas_than_brokers_is_rejected) {
     const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
         return admin.create_topic(fiber,
                                   {.name = "many", .partitions = 1, .replication_factor = 4});
@@ -62,7 +62,7 @@ TEST(BadInput, a_topic_with_more_replicas_than_brokers_is_refused) {
     expect_names(error.message, {"replication factor", "4", "3"});
 }
 
-TEST(BadInput, a_topic_with_an_unknown_key_is_refused) {
+TEST(BadInput, a_topic_with_an_unknown_key_is_rejected) {
     const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
         return admin.create_topic(fiber, {.name = "odd",
                                           .partitions = 1,
@@ -73,7 +73,7 @@ TEST(BadInput, a_topic_with_an_unknown_key_is_refused) {
     expect_names(error.message, {"min.insync.replica", "min.insync.replicas"});
 }
 
-TEST(BadInput, a_topic_with_a_value_out_of_range_is_refused) {
+TEST(BadInput, a_topic_with_a_value_out_of_range_is_rejected) {
     const auto error = response_to([](sim::Fiber& fiber, client::Admin& admin) {
         return admin.alter_config(fiber, client::ConfigTarget::kTopic, "orders",
                                   "min.insync.replicas", "0");

@@ -19,7 +19,7 @@ ClusterConfig with(ClusterConfig config, const std::string& key, const std::stri
     return config;
 }
 
-TEST(ClusterConfig, a_topology_that_cannot_be_is_refused_with_key_value_and_what_is_allowed) {
+TEST(ClusterConfig, a_topology_that_cannot_be_is_rejected_with_key_value_and_what_is_allowed) {
     struct Case {
         ClusterConfig config;
         std::string key;

@@ -73,7 +73,7 @@ TEST(ClusterListeners, with_a_wrong_advertised_address_brokers_start_but_do_not_
     EXPECT_EQ(world.produce("orders", {"v"}), wire::ErrorCode::kRequestTimedOut);
 }
 
-TEST(ClusterListeners, an_invalid_value_is_refused_with_its_key) {
+TEST(ClusterListeners, an_invalid_value_is_rejected_with_its_key) {
     const std::pair<const char*, const char*> invalid[] = {
         {"listeners", "localhost:9092"},
         {"listeners", "INNER://host"},

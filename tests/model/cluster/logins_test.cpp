@@ -114,7 +114,7 @@ TEST(ClusterLogins, the_described_keys_of_a_broker_have_no_password) {
     EXPECT_EQ(values.find("secret"), std::string::npos);
 }
 
-TEST(ClusterLogins, an_unsupported_setting_is_refused_by_name_and_without_its_password) {
+TEST(ClusterLogins, an_unsupported_setting_is_rejected_by_name_and_without_its_password) {
     const std::tuple<const char*, const char*, const char*> rejected[] = {
         {"sasl.enabled.mechanisms", "SCRAM-SHA-512,GSSAPI", "GSSAPI (Kerberos"},
         {"listener.name.outer.sasl.enabled.mechanisms", "OAUTHBEARER", "use SCRAM-SHA-256"},
@@ -144,7 +144,7 @@ TEST(ClusterLogins, unsupported_settings_that_no_listener_uses_are_accepted) {
     EXPECT_FALSE(check(config));
 }
 
-TEST(ClusterLogins, with_zookeeper_plain_works_and_scram_and_acls_are_refused) {
+TEST(ClusterLogins, with_zookeeper_plain_works_and_scram_and_acls_are_rejected) {
     ClusterConfig config = ClusterConfig::with_zookeeper(2, 1);
     config.settings = {
         {"security.inter.broker.protocol", "SASL_PLAINTEXT"},

@@ -113,7 +113,7 @@ TEST(ClusterRequests, a_topic_that_is_asked_for_is_created_when_client_and_broke
               ErrorCode::kUnknownTopicOrPartition);
 }
 
-TEST(ClusterRequests, produce_refuses_what_it_cannot_append) {
+TEST(ClusterRequests, produce_rejects_what_it_cannot_append) {
     RequestsWorld world;
     world.with_topic();
     const std::string leader = world.leader_name("orders");
@@ -157,7 +157,7 @@ TEST(ClusterRequests, a_non_leader_names_the_leader) {
     EXPECT_EQ(response->node_endpoints[0].host, world.cluster().name_of(leader));
 }
 
-TEST(ClusterRequests, without_acks_there_is_no_answer_and_a_failure_closes_the_connection) {
+TEST(ClusterRequests, without_acks_there_is_no_response_and_a_failure_closes_the_connection) {
     RequestsWorld world;
     world.with_topic();
     const std::string leader = world.leader_name("orders");

@@ -136,7 +136,7 @@ TEST(SecureClients, renewing_logins_loses_repeats_and_reorders_no_pipelined_requ
     EXPECT_GT(world.events().of("login_accepted"), world.events().of("connection_accepted") + 10);
 }
 
-TEST(SecureClients, a_scram_user_is_refused_until_it_has_its_new_password) {
+TEST(SecureClients, a_scram_user_is_rejected_until_it_has_its_new_password) {
     for (const char* mechanism : {"SCRAM-SHA-256", "SCRAM-SHA-512"}) {
         SecureWorld world;
         world.run([&](sim::Fiber& fiber, Admin& admin) {
@@ -208,7 +208,7 @@ TEST(SecureClients, a_producer_writes_again_when_its_rights_return) {
     });
 }
 
-TEST(SecureClients, a_refused_write_aborts_a_transaction_and_a_refused_id_ends_the_producer) {
+TEST(SecureClients, a_rejected_write_aborts_a_transaction_and_a_rejected_id_ends_the_producer) {
     using Kind = client::TransactionError::Kind;
     SecureWorld world;
     world.run([&](sim::Fiber& fiber, Admin& admin) {

@@ -25,7 +25,7 @@ TEST(DynamicSettingsTest, a_running_broker_takes_only_what_it_can_change) {
     EXPECT_NE(obstacle({{"leader.replication.throttled.rate", "-1"}}), "none");
 }
 
-TEST(DynamicSettingsTest, what_only_one_broker_can_have_is_refused_for_all) {
+TEST(DynamicSettingsTest, what_only_one_broker_can_have_is_rejected_for_all) {
     const Settings listeners = {{"listeners", "PLAINTEXT://:1"}};
     EXPECT_EQ(obstacle(listeners), "none");
     EXPECT_EQ(obstacle(listeners, Brokers::kAll),

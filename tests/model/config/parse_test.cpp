@@ -59,7 +59,7 @@ TEST(ParseTest, assignors_go_by_the_names_of_their_classes_or_by_their_own) {
     EXPECT_NE(error_of<ConsumerConfig>({{key, "com.example.MyAssignor"}}), "fine");
 }
 
-TEST(ParseTest, the_keys_of_one_group_protocol_are_refused_in_the_other) {
+TEST(ParseTest, the_keys_of_one_group_protocol_are_rejected_in_the_other) {
     EXPECT_EQ(error_of<ConsumerConfig>({{"group.remote.assignor", "range"}}),
               "group.remote.assignor cannot be set when group.protocol=CLASSIC");
     EXPECT_EQ(
@@ -83,7 +83,7 @@ TEST(ParseTest, what_is_longer_than_time_itself_is_for_ever) {
     EXPECT_EQ(config->log_flush_scheduler_interval, sim::Duration::max());
 }
 
-TEST(ParseTest, an_unknown_key_is_refused_with_the_one_that_was_probably_meant) {
+TEST(ParseTest, an_unknown_key_is_rejected_with_the_one_that_was_probably_meant) {
     EXPECT_EQ(error_of<BrokerConfig>({{"replica.lag.time.ms", "1"}}),
               "Unknown broker config name: replica.lag.time.ms; did you mean "
               "replica.lag.time.max.ms?");
@@ -94,7 +94,7 @@ TEST(ParseTest, an_unknown_key_is_refused_with_the_one_that_was_probably_meant) 
               "Unknown topic config name: retention; did you mean retention.ms?");
 }
 
-TEST(ParseTest, a_bad_value_is_refused_with_key_value_and_what_is_allowed) {
+TEST(ParseTest, a_bad_value_is_rejected_with_key_value_and_what_is_allowed) {
     EXPECT_EQ(error_of<BrokerConfig>({{"num.partitions", "0"}}),
               "Invalid value 0 for configuration num.partitions: allowed is at least 1");
     EXPECT_EQ(error_of<BrokerConfig>({{"num.partitions", "many"}}),

@@ -46,7 +46,7 @@ TEST(UnsupportedTest, no_key_of_kafka_is_retired) {
     }
 }
 
-TEST(UnsupportedTest, what_a_scenario_decides_is_refused) {
+TEST(UnsupportedTest, what_a_scenario_decides_is_rejected) {
     EXPECT_EQ(rejection_of("transactional.id"),
               "'transactional.id' cannot be set: `transactional_id` in [[producer]] or "
               "[[pipeline]] sets it");

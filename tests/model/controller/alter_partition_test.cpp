@@ -161,7 +161,7 @@ TEST_F(AlterPartitionTest, the_sender_must_be_registered_with_its_epoch) {
     EXPECT_EQ(alter_partition(state_.view(), request).error().code, ErrorCode::kStaleBrokerEpoch);
 }
 
-TEST_F(AlterPartitionTest, a_partition_named_twice_is_refused_the_second_time) {
+TEST_F(AlterPartitionTest, a_partition_named_twice_is_rejected_the_second_time) {
     wire::AlterPartitionRequest request;
     request.broker_id = 1;
     request.broker_epoch = 10;

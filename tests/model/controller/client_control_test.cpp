@@ -48,7 +48,7 @@ TEST_F(ClientQuotasTest, quotas_are_kept_until_they_are_removed) {
     EXPECT_EQ(code(removal), "NONE") << "there is nothing left to remove";
 }
 
-TEST_F(ClientQuotasTest, what_cannot_be_a_quota_is_refused) {
+TEST_F(ClientQuotasTest, what_cannot_be_a_quota_is_rejected) {
     EXPECT_EQ(code(quota("moon", "x", "producer_byte_rate", 1)), "INVALID_REQUEST");
     EXPECT_EQ(code(quota("user", "", "producer_byte_rate", 1)), "INVALID_REQUEST");
     EXPECT_EQ(code(quota("user", "ann", "no_such_rate", 1)), "INVALID_REQUEST");
@@ -94,7 +94,7 @@ TEST_F(ScramCredentialsTest, a_credential_is_kept_until_it_is_deleted) {
     EXPECT_TRUE(state_.image().scram_users->empty());
 }
 
-TEST_F(ScramCredentialsTest, what_cannot_be_a_credential_is_refused) {
+TEST_F(ScramCredentialsTest, what_cannot_be_a_credential_is_rejected) {
     EXPECT_EQ(alter({.deletions = {{"nobody", 1}}}), Lines{"nobody RESOURCE_NOT_FOUND"});
     EXPECT_EQ(alter({.upsertions = {{.name = "", .mechanism = 1, .iterations = 4096},
                                     {.name = "bob", .mechanism = 1, .iterations = 10},

@@ -105,7 +105,7 @@ TEST_F(ClusterControlTest, the_same_incarnation_that_asks_again_keeps_its_epoch_
     EXPECT_EQ(record.broker_epoch, 10);
 }
 
-TEST_F(ClusterControlTest, registrations_that_make_no_sense_are_refused) {
+TEST_F(ClusterControlTest, registrations_that_make_no_sense_are_rejected) {
     const auto with = [&](auto change) {
         wire::BrokerRegistrationRequest request = registration();
         change(request);
@@ -154,7 +154,7 @@ TEST_F(ClusterControlTest, an_unregistered_broker_leaves_isrs_before_it_goes) {
               ErrorCode::kBrokerIdNotRegistered);
 }
 
-TEST_F(ClusterControlTest, heartbeats_of_others_are_refused) {
+TEST_F(ClusterControlTest, heartbeats_of_others_are_rejected) {
     EXPECT_EQ(beat([](auto& r) { r.broker_id = 9; }).error().code,
               ErrorCode::kBrokerIdNotRegistered);
     EXPECT_EQ(beat([](auto& r) { r.broker_epoch = 9; }).error().code, ErrorCode::kStaleBrokerEpoch);

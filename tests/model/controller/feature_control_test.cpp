@@ -47,7 +47,7 @@ TEST_F(FeatureControlTest, a_feature_goes_down_only_if_that_is_said) {
     EXPECT_EQ(update(kElr, 1, kUpgrade), "level 1");
 }
 
-TEST_F(FeatureControlTest, levels_that_there_are_not_are_refused) {
+TEST_F(FeatureControlTest, levels_that_there_are_not_are_rejected) {
     EXPECT_EQ(update(kElr, 2, kUpgrade), "INVALID_UPDATE_VERSION");
     EXPECT_EQ(update(kElr, -1, kSafeDowngrade), "INVALID_UPDATE_VERSION");
     EXPECT_EQ(update(kElr, 1, 0), "INVALID_UPDATE_VERSION");
@@ -65,7 +65,7 @@ TEST_F(FeatureControlTest, no_metadata_is_lost_by_a_downgrade) {
     EXPECT_EQ(update("metadata.version", 33, kUpgrade), "level 33");
 }
 
-TEST_F(FeatureControlTest, one_refusal_spoils_all_updates) {
+TEST_F(FeatureControlTest, one_rejection_spoils_all_updates) {
     wire::UpdateFeaturesRequest request;
     request.feature_updates = {
         {.feature = kElr, .max_version_level = 0, .upgrade_type = kSafeDowngrade},

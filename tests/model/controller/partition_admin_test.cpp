@@ -54,7 +54,7 @@ TEST_F(PartitionAdminTest, a_cancelled_reassignment_leaves_what_was_there) {
     EXPECT_EQ(reassign(std::nullopt), "replicas 2,1,3 isr 1,2,3 leader 1 epochs 1/2");
 }
 
-TEST_F(PartitionAdminTest, a_cancel_that_would_lose_records_is_refused) {
+TEST_F(PartitionAdminTest, a_cancel_that_would_lose_records_is_rejected) {
     reassign({{4, 5}});
     set_isr({4}, 4);
     EXPECT_EQ(reassign(std::nullopt), "INVALID_REPLICA_ASSIGNMENT");
@@ -70,7 +70,7 @@ TEST_F(PartitionAdminTest, another_order_is_another_preferred_leader) {
     EXPECT_EQ(reassign({{3, 2, 1}}), "replicas 3,2,1 isr 1,2,3 leader 1 epochs 0/1");
 }
 
-TEST_F(PartitionAdminTest, targets_that_make_no_sense_are_refused) {
+TEST_F(PartitionAdminTest, targets_that_make_no_sense_are_rejected) {
     EXPECT_EQ(reassign({{}}), "INVALID_REPLICA_ASSIGNMENT");
     EXPECT_EQ(reassign({{4, 4}}), "INVALID_REPLICA_ASSIGNMENT");
     EXPECT_EQ(reassign({{4, 9}}), "INVALID_REPLICA_ASSIGNMENT");

@@ -231,7 +231,7 @@ TEST_F(QuorumControllerTest, a_new_controller_gives_all_brokers_a_session) {
     });
 }
 
-TEST_F(QuorumControllerTest, facts_tell_partitions_as_they_were_decided) {
+TEST_F(QuorumControllerTest, events_tell_partitions_as_they_were_decided) {
     play([&](sim::Fiber& fiber, Tasks&) {
         lead();
         start_brokers(fiber, 1);
@@ -249,7 +249,7 @@ TEST_F(QuorumControllerTest, facts_tell_partitions_as_they_were_decided) {
     });
 }
 
-TEST_F(QuorumControllerTest, a_broker_goes_in_order_and_a_fact_says_that_it_led_nothing) {
+TEST_F(QuorumControllerTest, a_broker_goes_in_order_and_an_event_says_that_it_led_nothing) {
     struct Granted : sim::TraceSubscriber {
         void on_event(const sim::Event& event) override {
             if (const auto* payload = event.as<BrokerShutdownGranted>()) events.push_back(*payload);

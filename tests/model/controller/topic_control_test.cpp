@@ -111,7 +111,7 @@ TEST_F(TopicControlTest, two_topics_of_the_same_name_have_different_ids) {
     EXPECT_NE(topic("new")->id, first);
 }
 
-TEST_F(TopicControlTest, what_cannot_be_created_is_refused_with_kafkas_code) {
+TEST_F(TopicControlTest, what_cannot_be_created_is_rejected_with_kafkas_code) {
     EXPECT_EQ(code(new_topic("")), "INVALID_TOPIC_EXCEPTION");
     EXPECT_EQ(code(new_topic("..")), "INVALID_TOPIC_EXCEPTION");
     EXPECT_EQ(code(new_topic("a b")), "INVALID_TOPIC_EXCEPTION");
@@ -164,7 +164,7 @@ TEST_F(TopicControlTest, an_operator_may_say_where_replicas_are) {
     EXPECT_EQ(text_of(*topic("manual")->partition(1)), "replicas 2,3 isr 2 leader 2 epochs 0/0");
 }
 
-TEST_F(TopicControlTest, assignments_that_make_no_sense_are_refused) {
+TEST_F(TopicControlTest, assignments_that_make_no_sense_are_rejected) {
     EXPECT_EQ(code(with_assignment({{}})), "INVALID_REPLICA_ASSIGNMENT");
     EXPECT_EQ(code(with_assignment({{1, 1}})), "INVALID_REPLICA_ASSIGNMENT");
     EXPECT_EQ(code(with_assignment({{1, 9}})), "INVALID_REPLICA_ASSIGNMENT");
@@ -182,7 +182,7 @@ TEST_F(TopicControlTest, assignments_that_make_no_sense_are_refused) {
     EXPECT_EQ(code(with_assignment({{3}})), "INVALID_REPLICA_ASSIGNMENT") << "nobody could lead";
 }
 
-TEST_F(TopicControlTest, a_request_for_more_than_10000_records_is_refused_as_a_whole) {
+TEST_F(TopicControlTest, a_request_for_more_than_10000_records_is_rejected_as_a_whole) {
     const auto response = create({new_topic("small", 1, 1), new_topic("large", 9'998, 1)}, true);
     EXPECT_EQ(response.topics[0].error_code, ErrorCode::kPolicyViolation) << "two topics as well";
     EXPECT_EQ(response.topics[1].error_code, ErrorCode::kPolicyViolation);

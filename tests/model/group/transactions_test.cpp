@@ -134,7 +134,7 @@ TEST(TransactionalOffsetsTest, keep_older_ones_from_expiring) {
     EXPECT_EQ(payments.fetch(0), -1);
 }
 
-TEST(TransactionalOffsetsTest, of_unknown_groups_are_refused_as_the_client_knows_it) {
+TEST(TransactionalOffsetsTest, of_unknown_groups_are_rejected_as_the_client_knows_it) {
     Payments payments;
     auto request = Payments::request(0, 5);
     request.generation_id_or_member_epoch = 3;

@@ -29,7 +29,7 @@ std::string respond(sim::Fiber& fiber, PartitionLog& log, const std::vector<std:
            (appended->appended == Appended::kEarlier ? " again" : "");
 }
 
-TEST(AppendRulesTest, a_leader_refuses_what_clients_must_not_send) {
+TEST(AppendRulesTest, a_leader_rejects_what_clients_must_not_send) {
     LogConfig config;
     config.max_message_bytes = 200;
     with_log(config, [](sim::Fiber& fiber, PartitionLog& log) {

@@ -176,7 +176,7 @@ TEST(ClientBatchTest, the_size_limit_holds_before_and_after_packing) {
     });
 }
 
-TEST(ClientBatchTest, headers_that_contradict_the_records_are_refused) {
+TEST(ClientBatchTest, headers_that_contradict_the_records_are_rejected) {
     const auto good = batch_of({{}, {}});
     with_log({}, [&](sim::Fiber& fiber, PartitionLog& log) {
         const auto with = [&](std::size_t at, auto number) {

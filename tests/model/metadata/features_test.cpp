@@ -20,7 +20,7 @@ TEST(FeaturesTest, a_feature_at_level_0_is_not_there) {
     EXPECT_EQ(levels.at("transaction.version"), 1);
 }
 
-TEST(FeaturesTest, a_level_out_of_range_is_refused) {
+TEST(FeaturesTest, a_level_out_of_range_is_rejected) {
     EXPECT_TRUE(check_feature_level("transaction.version", 0));
     EXPECT_TRUE(check_feature_level("transaction.version", 2));
     EXPECT_EQ(check_feature_level("transaction.version", 3).error(),

@@ -43,7 +43,7 @@ public:
     std::int64_t end = 0;
 };
 
-TEST(MetadataLoaderTest, batches_make_one_step_and_a_fact_says_what_is_in_it) {
+TEST(MetadataLoaderTest, batches_make_one_step_and_an_event_says_what_is_in_it) {
     LoaderWorld world;
     MetadataLoader loader(BrokerId(3));
     RandomLog log(1);

@@ -41,7 +41,7 @@ TEST(MetadataRecordTest, frame_is_version_id_and_version_of_the_record) {
     EXPECT_EQ(wire::to_hex(encode(record).span()), "010c000261000700");
 }
 
-TEST(MetadataRecordTest, records_of_another_frame_or_kind_are_refused) {
+TEST(MetadataRecordTest, records_of_another_frame_or_kind_are_rejected) {
     const auto rejected = [](std::vector<std::byte> bytes) {
         const auto decoded = decode(wire::Bytes(std::move(bytes)));
         return decoded ? "read" : decoded.error().message;

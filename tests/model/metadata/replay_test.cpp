@@ -74,7 +74,7 @@ std::string rejection(const MetadataImage& image, const MetadataRecord& record) 
     return touched ? "fits" : touched.error().message;
 }
 
-TEST(ReplayTest, what_does_not_fit_is_refused) {
+TEST(ReplayTest, what_does_not_fit_is_rejected) {
     MetadataImage image;
     wire::TopicRecord topic;
     topic.name = "orders";

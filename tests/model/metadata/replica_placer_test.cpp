@@ -218,7 +218,7 @@ TEST(ReplicaPlacerTest, with_zookeeper_too_many_replicas_are_rejected) {
     EXPECT_EQ(placed.error().message, "Replication factor: 3 larger than available brokers: 2.");
 }
 
-TEST(ReplicaPlacerTest, what_cannot_be_placed_is_refused) {
+TEST(ReplicaPlacerTest, what_cannot_be_placed_is_rejected) {
     sim::Random random(1);
     const auto rejected = [&](const std::vector<UsableBroker>& brokers, std::int32_t factor) {
         const auto placed = place_replicas(brokers, 1, factor, random);

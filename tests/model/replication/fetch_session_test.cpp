@@ -77,7 +77,7 @@ TEST(FetchSessionTest, a_session_remembers_what_a_request_does_not_repeat) {
     EXPECT_EQ(offsets(*cache.begin(less, kVersion, booted(4_s))), Offsets{7});
 }
 
-TEST(FetchSessionTest, a_request_of_the_wrong_session_or_epoch_is_refused) {
+TEST(FetchSessionTest, a_request_of_the_wrong_session_or_epoch_is_rejected) {
     FetchSessionCache cache = cache_of(10);
     const std::int32_t id =
         cache.begin(request(0, 0, kFirstTopic, 5), kVersion, booted(0_s))->session->id;

@@ -40,7 +40,7 @@ TEST(IsrStateTest, a_replica_that_is_about_to_leave_is_waited_for_until_it_is_go
     EXPECT_FALSE(isr.pending());
 }
 
-TEST(IsrStateTest, a_refused_change_leaves_what_was_committed_last) {
+TEST(IsrStateTest, a_rejected_change_leaves_what_was_committed_last) {
     IsrState isr(brokers({1, 2}), PartitionEpoch(4));
     isr.propose_expand(BrokerId(3));
     isr.revert();

@@ -102,7 +102,7 @@ TEST_F(FetchRejectionTest, divergence_is_checked_before_the_offset_range) {
     EXPECT_EQ(fetch(1, from(99)), "OFFSET_OUT_OF_RANGE");
 }
 
-TEST_F(FetchRejectionTest, what_is_refused_says_nothing_about_the_follower) {
+TEST_F(FetchRejectionTest, what_is_rejected_says_nothing_about_the_follower) {
     const auto isolated = world_.isolate(2);
     world_.sim.run_for(1_s);
     const auto end = [&] {
@@ -128,7 +128,7 @@ struct ReactionCase {
 
 class ReactionTest : public testing::TestWithParam<ReactionCase> {};
 
-TEST_P(ReactionTest, a_leader_reverts_waits_or_retries_after_a_refused_isr_change) {
+TEST_P(ReactionTest, a_leader_reverts_waits_or_retries_after_a_rejected_isr_change) {
     config::BrokerConfig config;
     config.replica_lag_time_max = 10_s;
     ReplicationWorld world(2, config);
@@ -175,7 +175,7 @@ TEST(PartitionTest, a_leader_whose_clock_went_back_keeps_a_silent_follower_in_th
 
 // --- What a follower is refused.
 
-TEST(PartitionTest, a_fetch_of_an_earlier_incarnation_of_a_broker_is_refused) {
+TEST(PartitionTest, a_fetch_of_an_earlier_incarnation_of_a_broker_is_rejected) {
     ReplicationWorld world(2);
     world.create_orders({1, 2});
     const BrokerEpoch now = world.node(2).epoch;

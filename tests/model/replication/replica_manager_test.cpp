@@ -180,7 +180,7 @@ TEST(ReplicaManagerTest,
     EXPECT_EQ(world.events.count("log_set_aside"), 1u);
 }
 
-TEST(ReplicaManagerTest, a_refused_expansion_is_reverted_and_tried_again) {
+TEST(ReplicaManagerTest, a_rejected_expansion_is_reverted_and_tried_again) {
     config::BrokerConfig config;
     config.replica_lag_time_max = 2_s;
     ReplicationWorld world(2, config);

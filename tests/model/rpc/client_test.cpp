@@ -99,7 +99,7 @@ TEST(Client, a_fiber_that_receives_for_others_may_be_killed) {
     EXPECT_EQ(world.events.count("connection_opened"), 1u);
 }
 
-TEST(Client, an_answer_that_nobody_wants_is_dropped) {
+TEST(Client, a_response_that_nobody_wants_is_dropped) {
     World world;
     world.serve();
     Texts responses;
@@ -119,7 +119,7 @@ TEST(Client, an_answer_that_nobody_wants_is_dropped) {
     EXPECT_EQ(world.events.count("connection_opened"), 1u);
 }
 
-TEST(Client, a_request_without_an_answer_does_not_shift_the_others) {
+TEST(Client, a_request_without_a_response_does_not_shift_the_others) {
     World world;
     world.serve();
     Texts responses;
@@ -151,7 +151,7 @@ TEST(Client, a_request_timeout_closes_the_connection_and_fails_all_in_flight) {
     EXPECT_EQ(world.events.count("connection_opened"), 2u);
 }
 
-TEST(Client, waiting_without_an_answer_harms_nothing) {
+TEST(Client, waiting_without_a_response_harms_nothing) {
     World world;
     world.serve();
     Texts responses;
@@ -300,7 +300,7 @@ void respond_with(World& world, std::vector<std::byte> bytes) {
     });
 }
 
-TEST(Client, what_is_not_the_answer_is_refused_with_a_fact) {
+TEST(Client, what_is_not_the_response_is_rejected_with_an_event) {
     using B = std::byte;
     const std::vector<std::vector<B>> lies = {
         {B{0}, B{0}, B{0}, B{4}, B{0}, B{0}, B{0}, B{7}},              // Another correlation id.
@@ -319,7 +319,7 @@ TEST(Client, what_is_not_the_answer_is_refused_with_a_fact) {
     }
 }
 
-TEST(Client, an_answer_that_stops_in_the_middle_fails_the_request) {
+TEST(Client, a_response_that_stops_in_the_middle_fails_the_request) {
     using B = std::byte;
     World world;
     respond_with(world, {B{0}, B{0}, B{0}, B{9}, B{0}, B{0}});

@@ -57,7 +57,7 @@ private:
     World& world_;
 };
 
-TEST(MessageEvents, a_request_and_its_answer_are_four_facts_of_two_frames) {
+TEST(MessageEvents, a_request_and_its_response_are_four_events_of_two_frames) {
     World world;
     MessageEvents events(world);
     world.serve();
@@ -84,7 +84,7 @@ TEST(MessageEvents, a_request_and_its_answer_are_four_facts_of_two_frames) {
     EXPECT_NE(events.reported[0].frame, events.reported[2].frame);
 }
 
-TEST(MessageEvents, an_answer_states_its_first_error) {
+TEST(MessageEvents, a_response_states_its_first_error) {
     World world;
     MessageEvents events(world);
     world.serve();

@@ -58,7 +58,7 @@ TEST(Server, a_request_may_come_in_pieces) {
     EXPECT_EQ(reported, "answer");
 }
 
-TEST(Server, bytes_that_are_no_request_close_their_connection_with_a_fact) {
+TEST(Server, bytes_that_are_no_request_close_their_connection_with_an_event) {
     struct Case {
         const char* what;
         Bytes frame;
@@ -120,7 +120,7 @@ TEST(Server, a_version_of_api_versions_that_is_unknown_is_answered_with_those_th
     EXPECT_EQ(world.events.count("request_refused"), 0u);
 }
 
-TEST(Server, a_request_that_fails_without_an_answer_closes_the_connection) {
+TEST(Server, a_request_that_fails_without_a_response_closes_the_connection) {
     World world;
     world.serve();
     Texts responses;

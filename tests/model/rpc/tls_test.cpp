@@ -80,7 +80,7 @@ TEST(Tls, sides_without_a_common_version_fail) {
               "alert no_common_version; no_common_version");
 }
 
-TEST(Tls, a_client_refuses_a_certificate_that_is_untrusted_or_names_another_host) {
+TEST(Tls, a_client_rejects_a_certificate_that_is_untrusted_or_names_another_host) {
     EXPECT_EQ(shake([](TlsWorld& world) { world.of_server.certificate->issuer = "other"; }),
               "certificate_untrusted; alert certificate_untrusted");
     EXPECT_EQ(shake([](TlsWorld& world) { world.client_options.host_name = "c"; }),
@@ -170,7 +170,7 @@ TEST(Tls, a_plain_port_takes_a_handshake_for_a_frame_that_is_too_large) {
     EXPECT_EQ(world.events.count("request_refused"), 1u);
 }
 
-TEST(Tls, half_a_record_times_out_and_a_damaged_one_is_refused) {
+TEST(Tls, half_a_record_times_out_and_a_damaged_one_is_rejected) {
     const auto after = [](std::string_view bytes) {
         TlsWorld world;
         world.accept_one();

@@ -52,7 +52,7 @@ TEST_F(ScramExchangeTest, the_messages_are_those_of_the_rfc) {
     EXPECT_EQ(sasl.user(), "user");
 }
 
-TEST_F(ScramExchangeTest, a_proof_of_another_password_or_length_is_refused) {
+TEST_F(ScramExchangeTest, a_proof_of_another_password_or_length_is_rejected) {
     EXPECT_EQ(failure_of(final_message(nonce_, salted_password(kSha256, "pen", salt_, 4096))),
               LoginFailure::kWrongPassword);
     EXPECT_EQ(failure_of("c=biws,r=" + nonce_ + ",p="), LoginFailure::kWrongPassword);
@@ -66,7 +66,7 @@ TEST_F(ScramExchangeTest, the_final_nonce_must_end_with_that_of_the_server) {
     EXPECT_EQ(failure_of(forged, PlantedBug::kScramNonceNotChecked), std::nullopt);
 }
 
-TEST_F(ScramExchangeTest, a_malformed_first_message_or_a_delegation_token_is_refused) {
+TEST_F(ScramExchangeTest, a_malformed_first_message_or_a_delegation_token_is_rejected) {
     for (const char* token : {"", "n,,n=user", "n,,n=user,r=", "p=x,,n=user,r=a", "n,,n=us=er,r=a",
                               "n,a=root,n=user,r=a", "n,,n=user,r=a,tokenauth=true"}) {
         EXPECT_EQ(server().evaluate(token), sim::Failure(LoginFailure::kBadToken)) << token;

@@ -63,7 +63,7 @@ RC_GTEST_PROP(Compression, survives_damage, ()) {
     }
 }
 
-TEST(Compression, refuses_what_is_cut_off) {
+TEST(Compression, rejects_what_is_cut_off) {
     const auto bytes = zeros(1000);
     for (const Compression codec : kCodecs) {
         const auto packed = compress(codec, bytes);
@@ -77,7 +77,7 @@ TEST(Compression, refuses_what_is_cut_off) {
     }
 }
 
-TEST(Compression, ignores_or_refuses_what_follows_the_end_as_java_does) {
+TEST(Compression, ignores_or_rejects_what_follows_the_end_as_java_does) {
     for (const Compression codec : kCodecs) {
         auto packed = compress(codec, zeros(1000));
         packed.push_back(std::byte{0});
@@ -125,7 +125,7 @@ TEST(Compression, packs_to_the_same_bytes_on_every_system) {
     EXPECT_EQ(checksum(Compression::kZstd), 110235229U);
 }
 
-TEST(Compression, refuses_a_bomb_at_its_limit_and_no_earlier) {
+TEST(Compression, rejects_a_bomb_at_its_limit_and_no_earlier) {
     constexpr std::size_t kSize = 3'000'000;
     for (const Compression codec : kEveryCompression) {
         const auto packed = compress(codec, zeros(kSize));
@@ -192,7 +192,7 @@ TEST(Snappy, reads_one_raw_block) {
     EXPECT_TRUE(std::ranges::equal(*unpacked, bytes_of(text)));
 }
 
-TEST(Snappy, refuses_a_block_that_claims_more_than_it_can_hold) {
+TEST(Snappy, rejects_a_block_that_claims_more_than_it_can_hold) {
     // A claimed size of 2^31 bytes: rejected without decompression.
     const auto unpacked =
         decompress(Compression::kSnappy, from_hex("8080808008"), std::size_t{1} << 40);
@@ -214,7 +214,7 @@ TEST(Lz4, writes_the_frame_of_java) {
               "00000000");
 }
 
-TEST(Lz4, refuses_blocks_that_refer_to_each_other_as_java_does) {
+TEST(Lz4, rejects_blocks_that_refer_to_each_other_as_java_does) {
     const auto text = std::string(200'000, 'x');
     LZ4F_preferences_t preferences = LZ4F_INIT_PREFERENCES;
     preferences.frameInfo.blockMode = LZ4F_blockLinked;
@@ -224,7 +224,7 @@ TEST(Lz4, refuses_blocks_that_refer_to_each_other_as_java_does) {
     EXPECT_FALSE(decompress(Compression::kLz4, packed, kLimit));
 }
 
-TEST(Zstd, refuses_a_frame_that_asks_for_a_large_window) {
+TEST(Zstd, rejects_a_frame_that_asks_for_a_large_window) {
     // Magic, a descriptor without content size, a window of 2^27, an empty last block.
     const auto unpacked = decompress(Compression::kZstd, from_hex("28b52ffd 00 88 010000"), kLimit);
     ASSERT_FALSE(unpacked);

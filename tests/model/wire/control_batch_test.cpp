@@ -89,7 +89,7 @@ TEST(ControlBatch, reads_what_the_quorum_says) {
     }
 }
 
-TEST(ControlBatch, refuses_a_message_that_cannot_be_read) {
+TEST(ControlBatch, rejects_a_message_that_cannot_be_read) {
     const auto rejects = [](ControlType type, std::string_view hex) {
         const auto value = from_hex(hex);
         return control_message({.type = type, .value = value}) ==
@@ -104,7 +104,7 @@ TEST(ControlBatch, refuses_a_message_that_cannot_be_read) {
     EXPECT_TRUE(rejects(ControlType::kCommit, "0000 00000000"));
 }
 
-TEST(ControlBatch, refuses_what_is_no_control_record) {
+TEST(ControlBatch, rejects_what_is_no_control_record) {
     struct Case {
         std::string_view what;
         bool control;
@@ -129,7 +129,7 @@ TEST(ControlBatch, refuses_what_is_no_control_record) {
     }
 }
 
-TEST(ControlBatch, refuses_a_marker_that_is_cut_short) {
+TEST(ControlBatch, rejects_a_marker_that_is_cut_short) {
     const ProducerStamp producer{
         .id = ProducerId(11), .epoch = ProducerEpoch(4), .base_sequence = {}};
     RecordBatchBuilder builder({.producer = producer, .transactional = true, .control = true});

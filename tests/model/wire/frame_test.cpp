@@ -62,7 +62,7 @@ TEST(Frame, a_response_has_tags_in_its_header_when_flexible) {
               "00");
 }
 
-TEST(Frame, the_header_of_the_answer_to_api_versions_never_grew) {
+TEST(Frame, the_header_of_the_response_to_api_versions_never_grew) {
     const std::vector<std::byte> frame = encode_response(7, 3, ApiVersionsResponse());
     EXPECT_EQ(to_hex(frame),
               "0000000c"
@@ -105,7 +105,7 @@ TEST(Frame, a_version_that_does_not_exist_still_has_a_header) {
     }
 }
 
-TEST(Frame, what_is_no_request_is_refused) {
+TEST(Frame, what_is_no_request_is_rejected) {
     const auto error = [](std::string_view text) {
         Reader reader{Bytes(hex(text))};
         const auto header = decode_request_header(reader);

@@ -118,7 +118,7 @@ TEST(Message, unknown_tagged_fields_are_skipped) {
     EXPECT_EQ(decode_whole<VoteRequest>(Bytes(bytes), 2), request);
 }
 
-TEST(Message, null_is_refused_where_the_version_has_none) {
+TEST(Message, null_is_rejected_where_the_version_has_none) {
     const auto in_version_0 = decode_whole<MetadataRequest>(Bytes(hex("ffffffff")), 0);
     ASSERT_FALSE(in_version_0);
     EXPECT_EQ(in_version_0.error(), (DecodeError{What::kUnexpectedNull, 4}));
@@ -127,7 +127,7 @@ TEST(Message, null_is_refused_where_the_version_has_none) {
     EXPECT_EQ(in_version_1->topics, std::nullopt);
 }
 
-TEST(Message, unknown_versions_and_trailing_bytes_are_refused) {
+TEST(Message, unknown_versions_and_trailing_bytes_are_rejected) {
     const Bytes none(hex("00000000"));
     EXPECT_EQ(decode_whole<MetadataRequest>(none, 14).error().what, What::kUnsupportedVersion);
     EXPECT_EQ(decode_whole<MetadataRequest>(none, -1).error().what, What::kUnsupportedVersion);

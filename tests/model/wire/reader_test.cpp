@@ -84,7 +84,7 @@ TEST(Reader, reads_strings_of_both_formats) {
     EXPECT_TRUE(reader.ok());
 }
 
-TEST(Reader, refuses_strings_that_cannot_be) {
+TEST(Reader, rejects_strings_that_cannot_be) {
     const auto plain = [](Reader& bytes) { bytes.string(Format::kPlain); };
     const auto flexible = [](Reader& bytes) { bytes.string(Format::kFlexible); };
     EXPECT_EQ(failure("ffff", plain), "unexpected null at byte 2");
@@ -108,7 +108,7 @@ TEST(Reader, bytes_share_the_buffer) {
               "bad length at byte 4");
 }
 
-TEST(Reader, refuses_arrays_that_the_rest_cannot_hold) {
+TEST(Reader, rejects_arrays_that_the_rest_cannot_hold) {
     Reader reader = reading("00000002 0001 0002");
     EXPECT_EQ(reader.array_size(Format::kPlain, 2), 2u);
     EXPECT_TRUE(reader.ok());

@@ -110,7 +110,7 @@ TEST(RecordBatchView, refuses_every_truncation) {
     }
 }
 
-TEST(RecordBatchView, refuses_a_header_that_cannot_be) {
+TEST(RecordBatchView, rejects_a_header_that_cannot_be) {
     struct Case {
         std::size_t at;
         std::string_view bytes;

@@ -32,7 +32,7 @@ std::optional<BatchError> error_of(std::span<const std::byte> bytes) {
     return read ? std::nullopt : std::optional(read.error());
 }
 
-TEST(RecordReader, refuses_records_that_cannot_be) {
+TEST(RecordReader, rejects_records_that_cannot_be) {
     struct Case {
         std::string_view what;
         std::string_view records;
@@ -77,7 +77,7 @@ TEST(RecordReader, begins_again) {
     }
 }
 
-TEST(RecordReader, refuses_a_count_that_the_bytes_cannot_hold) {
+TEST(RecordReader, rejects_a_count_that_the_bytes_cannot_hold) {
     EXPECT_EQ(error_of(batch_of("0c 00 00 00 01 01 00", 2'000'000'000, 2'000'000'000)),
               BatchError::kBadCount);
     // It could hold two, but there is one.
@@ -149,7 +149,7 @@ TEST(RecordReader, refuses_a_bomb) {
     }
 }
 
-TEST(RecordReader, refuses_what_the_codec_cannot_unpack) {
+TEST(RecordReader, rejects_what_the_codec_cannot_unpack) {
     auto bytes = batch_of("0c 00 00 00 01 01 00", 1, 0);
     for (const Compression codec : kEveryCompression) {
         if (codec == Compression::kNone) continue;

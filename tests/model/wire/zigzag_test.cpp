@@ -40,7 +40,7 @@ RC_GTEST_PROP(Zigzag, reads_what_it_wrote, (std::int64_t wide, std::int32_t narr
     RC_ASSERT(in.remaining() == 0U);
 }
 
-TEST(Zigzag, refuses_more_than_its_bits) {
+TEST(Zigzag, rejects_more_than_its_bits) {
     for (const auto* hex : {"", "80", "ffffffffffffffffff", "ffffffffffffffffff02",
                             "80808080808080808080"
                             "01"}) {

@@ -6,7 +6,7 @@ namespace {
 
 class ZooKeeperClientTest : public ServedEnsemble {};
 
-TEST_F(ZooKeeperClientTest, pings_keep_an_idle_session_at_a_follower_with_one_fact_each) {
+TEST_F(ZooKeeperClientTest, pings_keep_an_idle_session_at_a_follower_with_one_event_each) {
     run([&](sim::Fiber& fiber) {
         ZooKeeperClient client(fiber, at(follower()), recording());
         EXPECT_TRUE(client.wait_until_connected(fiber));

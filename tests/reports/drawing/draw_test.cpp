@@ -44,7 +44,7 @@ Timeline of_rows(std::size_t rows) {
     return timeline;
 }
 
-TEST(Draw, refuses_what_a_format_cannot_hold_and_says_what_to_do) {
+TEST(Draw, rejects_what_a_format_cannot_hold_and_says_what_to_do) {
     const auto png = draw(of_rows(600), PictureFormat::kPng);
     ASSERT_FALSE(png.has_value());
     EXPECT_NE(png.error().find("more than 16000 cannot be drawn: write an SVG"), std::string::npos)

@@ -176,7 +176,7 @@ TEST(Layout, shows_who_led_when) {
     EXPECT_EQ(led, 2);
 }
 
-TEST(Layout, shows_where_the_promise_broke) {
+TEST(Layout, shows_where_the_guarantee_broke) {
     const Picture picture = lay_out(sample_timeline());
     const Shape* violation = shape_of(picture, "41 is lost");
     ASSERT_NE(violation, nullptr);

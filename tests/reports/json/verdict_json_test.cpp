@@ -148,7 +148,7 @@ TEST(VerdictJson, the_contracts_members_alone_can_be_read) {
     EXPECT_EQ(run->verdict.properties[1].witness.size(), 5u);
 }
 
-TEST(VerdictJson, text_that_is_no_utf8_is_replaced_rather_than_refused) {
+TEST(VerdictJson, text_that_is_no_utf8_is_replaced_rather_than_rejected) {
     RunSummary run = losing_run();
     run.title = "caf\xe9";
     EXPECT_EQ(json::parse(to_verdict_json(run))["title"], "caf\uFFFD");
@@ -172,13 +172,13 @@ TEST(VerdictJson, a_member_that_makes_no_sense_is_named_with_what_it_may_be) {
               "verdict.json: properties[1].exposure is not an object");
 }
 
-TEST(VerdictJson, another_schema_is_refused_with_a_remedy) {
+TEST(VerdictJson, another_schema_is_rejected_with_a_remedy) {
     EXPECT_EQ(complaint_after([](json& verdict) { verdict["schema"] = 2; }),
               "verdict.json: schema is 2, and this program reads schema 1: another version of "
               "Assize wrote it; run the scenario again");
 }
 
-TEST(VerdictJson, what_is_no_json_is_refused_with_the_place) {
+TEST(VerdictJson, what_is_no_json_is_rejected_with_the_place) {
     const auto cut_off = read_verdict_json("{\n  \"schema\": 1,\n", "out/x/verdict.json");
     ASSERT_FALSE(cut_off);
     EXPECT_TRUE(cut_off.error().starts_with("out/x/verdict.json: parse error at line 3"))

@@ -9,7 +9,7 @@
 namespace assize::reports {
 namespace {
 
-TEST(CauseRules, name_only_facts_and_fields_that_exist) {
+TEST(CauseRules, name_only_events_and_fields_that_exist) {
     const auto legend = whole_legend();
     for (const CauseRule& rule : all_cause_rules()) {
         const auto kind = std::ranges::find(legend, rule.kind, &sim::LegendEntry::name);

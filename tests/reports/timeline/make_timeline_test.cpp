@@ -72,7 +72,7 @@ TEST(MakeTimeline, all_steps_of_the_witness_are_rows_and_the_last_is_the_violati
     EXPECT_TRUE(has_mark(timeline, Kind::kViolation, "read @0..40"));
 }
 
-TEST(MakeTimeline, the_timeline_is_titled_by_the_broken_promise) {
+TEST(MakeTimeline, the_timeline_is_titled_by_the_broken_guarantee) {
     const Timeline timeline = losing_timeline();
     EXPECT_EQ(timeline.title,
               "durability.acked-survives: record producer-1/41 of orders-0 was acknowledged and "

@@ -112,13 +112,13 @@ TEST_F(MessagesTest, a_followers_append_came_of_the_leaders_answer) {
     EXPECT_EQ(cause->to, "broker-2");
 }
 
-TEST_F(MessagesTest, an_answer_from_another_than_the_leader_is_not_the_cause) {
+TEST_F(MessagesTest, a_response_from_another_than_the_leader_is_not_the_cause) {
     send(kProducerProcess, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kProducerProcess, "Fetch", kResponse, 11);
     EXPECT_FALSE(cause_of(append(kFollower, model::AppendedBy::kReplication, 5)));
 }
 
-TEST_F(MessagesTest, an_answer_of_long_ago_is_not_the_cause) {
+TEST_F(MessagesTest, a_response_of_long_ago_is_not_the_cause) {
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     now_ = now_ + 2000_ms;
@@ -185,7 +185,7 @@ TEST_F(MessagesTest, messages_that_a_fault_drops_repeatedly_are_one_row) {
     EXPECT_EQ(reported.rows[reported.arrows.front().to_row].note, "22 times, until 2201.000 ms");
 }
 
-TEST_F(MessagesTest, an_answer_with_an_error_is_labelled_with_it) {
+TEST_F(MessagesTest, a_response_with_an_error_is_labelled_with_it) {
     send(kLeader, kProducerProcess, "Produce", kResponse, 21, "NOT_LEADER_OR_FOLLOWER");
     tell(kLeader, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);
     const Timeline reported = make_timelines(log_, {}).front();
@@ -193,7 +193,7 @@ TEST_F(MessagesTest, an_answer_with_an_error_is_labelled_with_it) {
     EXPECT_EQ(reported.arrows.front().label, "ProduceResponse NOT_LEADER_OR_FOLLOWER");
 }
 
-TEST_F(MessagesTest, a_message_that_led_to_several_facts_has_one_arrow) {
+TEST_F(MessagesTest, a_message_that_led_to_several_events_has_one_arrow) {
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     append(kFollower, model::AppendedBy::kReplication, 5);

@@ -181,7 +181,7 @@ TEST_F(TraceReader, a_frame_of_runs_has_few_events_and_gives_the_wanted_ones) {
     EXPECT_EQ(log->number(2, "offset"), 33'004);
 }
 
-TEST_F(TraceReader, a_run_with_a_wrong_count_is_refused) {
+TEST_F(TraceReader, a_run_with_a_wrong_count_is_rejected) {
     for (const char* run :
          {R"("count":1)", R"("count":8193)", R"("count":3,"listed":"key","texts":["a",null])"}) {
         write(fmt::format(R"({{"run":{{{}}},{})", run, kLine.substr(1)));
@@ -190,7 +190,7 @@ TEST_F(TraceReader, a_run_with_a_wrong_count_is_refused) {
     }
 }
 
-TEST_F(TraceReader, facts_of_the_model_come_back) {
+TEST_F(TraceReader, events_of_the_model_come_back) {
     sim::Trace trace;
     EventLog recorded;
     const EventRecorder recorder(trace, recorded);

@@ -37,7 +37,7 @@ std::set<std::string> compared_in(std::string_view when) {
     return fields;
 }
 
-TEST(EventWords, every_kind_of_fact_has_a_sentence_for_all_of_its_events) {
+TEST(EventWords, every_kind_of_event_has_a_sentence_for_all_of_its_events) {
     std::set<std::string_view> kinds;
     for (const EventWords& words : all_rows()) {
         if (words.when.empty() && !words.sentence.empty()) kinds.insert(words.kind);
@@ -47,7 +47,7 @@ TEST(EventWords, every_kind_of_fact_has_a_sentence_for_all_of_its_events) {
     }
 }
 
-TEST(EventWords, name_only_facts_and_fields_that_exist) {
+TEST(EventWords, name_only_events_and_fields_that_exist) {
     const auto legend = whole_legend();
     for (const EventWords& words : all_rows()) {
         const auto kind = std::ranges::find(legend, words.kind, &sim::LegendEntry::name);

@@ -40,7 +40,7 @@ std::string response_line(const AuditResult& result) {
     return text.substr(0, text.find('\n'));
 }
 
-TEST(AuditReport, the_answer_is_the_worst_harm_of_the_most_common_fault) {
+TEST(AuditReport, the_response_is_the_worst_harm_of_the_most_common_fault) {
     AuditResult result = harmless_audit();
     EXPECT_EQ(response_line(result),
               "PASSED: The cluster survives 3 of 3 faults, such as one crash and one power loss");
@@ -101,7 +101,7 @@ TEST(AuditReport, a_loss_beyond_replication_is_named_and_fails_only_on_request) 
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
 }
 
-TEST(AuditReport, the_impact_on_an_assumed_client_is_neither_the_answer_nor_a_pass) {
+TEST(AuditReport, the_impact_on_an_assumed_client_is_neither_the_response_nor_a_pass) {
     AuditResult result = harmless_audit();
     do_damage(result, 0, ImpactKind::kSkipped).concern = Concern::kAssumedClient;
     EXPECT_SHOWN(response_line(result), "UNDECIDED: The cluster survives 2 of 3");

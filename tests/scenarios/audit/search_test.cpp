@@ -140,7 +140,7 @@ TEST(ColumnsOfRun, a_bug_that_was_seen_in_another_release_counts_and_that_is_sai
     EXPECT_THAT(earlier.bugs.at(0).summary, ::testing::HasSubstr("not known whether 3.6 has it"));
 }
 
-TEST(ColumnsOfRun, a_broken_promise_without_a_known_cause_is_listed) {
+TEST(ColumnsOfRun, a_broken_guarantee_without_a_known_cause_is_listed) {
     Outcome outcome = outcome_with_loss();
     outcome.failures = {{.property = "a", .signature = "a-1", .why_not_guaranteed = "acks=1"}};
     EXPECT_TRUE(impact_of(outcome, {}).bugs.empty());

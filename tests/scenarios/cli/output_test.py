@@ -142,11 +142,11 @@ class Hints(Commands):
                     for part in self.assize("list", "scenarios", *arguments).split("\n\n")]
 
         files = {folder.name: sorted(path.stem for path in folder.glob("*.toml"))
-                 for folder in LIBRARY.iterdir()}
+                 for folder in LIBRARY.iterdir() if any(folder.glob("*.toml"))}
         first, groups, _ = names()
         self.assertEqual((first[0], len(first)), ("leader_crash", 5))
         self.assertCountEqual(groups, files)
-        self.assertEqual(names("-v")[2:-1], [files[group] for group in groups if files[group]])
+        self.assertEqual(names("-v")[2:-1], [files[group] for group in groups])
         self.assertEqual(names("storage")[:-1], [files["storage"]])
         self.assertIn("did you mean storage?",
                       self.assize("list", "scenarios", "storag", code=USAGE))

@@ -81,7 +81,7 @@ void PrintTo(const BugInBothModes& one, std::ostream* out) {
 
 class PlantedBugInBothModes : public testing::TestWithParam<BugInBothModes> {};
 
-TEST_P(PlantedBugInBothModes, breaks_the_same_promise) {
+TEST_P(PlantedBugInBothModes, breaks_the_same_guarantee) {
     for (const bool has_zookeeper : {false, true}) {
         std::vector<std::string> settings{"variant=" + GetParam().bug};
         if (has_zookeeper) settings.push_back(kWithZooKeeper);

@@ -462,7 +462,7 @@ TEST(Pairings, have_each_caveat) {
     }
 }
 
-TEST(Pairings, break_no_promise_without_their_bugs) {
+TEST(Pairings, break_no_guarantee_without_their_bugs) {
     for (const auto& entry :
          std::filesystem::directory_iterator(source_path("tests/scenarios/library/bystanders"))) {
         Scenario scenario = read_scenario_in(source_path("tests/scenarios/library/bystanders"),

@@ -105,7 +105,7 @@ protected:
     const Scenario scenario_ = read_library_file(GetParam());
 };
 
-TEST_P(Library, keeps_what_it_promises_and_breaks_what_it_expects) {
+TEST_P(Library, keeps_what_it_guarantees_and_breaks_what_it_expects) {
     expect_results(scenario_, {scenario_.seed});
 }
 

@@ -45,13 +45,13 @@ TEST(SecureScenario, refuses_an_expired_certificate_only_on_new_connections) {
     EXPECT_TRUE(run.all_by("client_refused", "producer-2").empty());
 }
 
-TEST(SecureScenario, refuses_an_old_password_until_the_client_learns_the_new_one) {
+TEST(SecureScenario, rejects_an_old_password_until_the_client_learns_the_new_one) {
     const Recorded run = run_secured("password_rotated");
     expect_outage_of(run, "producer-1");
     EXPECT_TRUE(has_field(run, "login_failed", "reason", "wrong_password"));
 }
 
-TEST(SecureScenario, refuses_a_transactional_id_until_its_acl_returns) {
+TEST(SecureScenario, rejects_a_transactional_id_until_its_acl_returns) {
     const Recorded run = run_secured("acl_revoked_in_transaction");
     expect_outage_of(run, "producer-1");
     EXPECT_TRUE(has_field(run, "client_refused", "error", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
@@ -88,7 +88,7 @@ TEST(SecureScenario, makes_payments_fast_again_by_a_quota_for_their_neighbour) {
               sim::Duration::milliseconds(200));
 }
 
-TEST(SecureScenario, has_nobody_refused_with_any_protocol) {
+TEST(SecureScenario, has_nobody_rejected_with_any_protocol) {
     for (const Texts& settings :
          std::vector<Texts>{{"security.protocol=ssl", "security.authorizer=true"},
                             {"security.protocol=sasl_plaintext", "security.mechanism=SCRAM-SHA-256",

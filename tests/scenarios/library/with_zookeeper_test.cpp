@@ -31,7 +31,7 @@ std::vector<std::string> scenarios_of_kraft() {
 
 class WithZooKeeper : public testing::TestWithParam<std::string> {};
 
-TEST_P(WithZooKeeper, has_no_unexplained_violation_or_is_refused_with_the_reason) {
+TEST_P(WithZooKeeper, has_no_unexplained_violation_or_is_rejected_with_the_reason) {
     Scenario scenario;
     try {
         scenario = read_library_file(GetParam(), std::vector<std::string>{"cluster.zookeepers=3"});

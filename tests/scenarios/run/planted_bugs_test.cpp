@@ -198,7 +198,7 @@ TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
     if (all) fmt::print("caught by {} of {} seeds: {}\n", caught.size(), seeds, caught);
 }
 
-TEST_P(PlantedBugsTest, the_same_plans_keep_their_promises_without_the_planted_bug) {
+TEST_P(PlantedBugsTest, the_same_plans_keep_their_guarantees_without_the_planted_bug) {
     const auto seeds = GetParam().scenario.empty() ? kSeedsOfTheSound : kSeedsOfTheLibrary;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         const RunResult result = run(plan_for(GetParam(), seed, std::nullopt));

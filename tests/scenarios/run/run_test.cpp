@@ -49,7 +49,7 @@ TEST(Run, the_final_read_of_many_partitions_asks_each_leader_once_for_begins_and
     EXPECT_EQ(std::ranges::count_if(run.all_by("message_sent", "reader-1"), lists_offsets), 2 * 3);
 }
 
-TEST(Run, holds_what_it_promises_when_nothing_goes_wrong) {
+TEST(Run, holds_what_it_guarantees_when_nothing_goes_wrong) {
     const RunResult result = run(small_plan());
 
     EXPECT_EQ(result.verdict.result, checkers::Result::kHeld);

@@ -8,7 +8,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(DiskOfTheDead, refuses_a_handle_whose_incarnation_is_over) {
+TEST(DiskOfTheDead, rejects_a_handle_whose_incarnation_is_over) {
     DiskWorld world;
     std::optional<File> kept;
     world.run([&](Fiber& fiber, Disk& disk) {

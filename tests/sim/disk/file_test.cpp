@@ -47,7 +47,7 @@ TEST(File, has_holes_that_read_as_zeros) {
     EXPECT_EQ(world.text("/f"), "yy" + std::string(5998, '\0'));
 }
 
-TEST(File, refuses_offsets_that_cannot_be) {
+TEST(File, rejects_offsets_that_cannot_be) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -63,7 +63,7 @@ TEST(File, refuses_offsets_that_cannot_be) {
     });
 }
 
-TEST(File, refuses_everything_once_closed_or_moved_from) {
+TEST(File, rejects_everything_once_closed_or_moved_from) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");

@@ -77,7 +77,7 @@ std::vector<std::string> commit_without_broker_2(bool is_rejected) {
     return roles_of(trial.about(Property::kHighWatermark));
 }
 
-TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
+TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_response) {
     EXPECT_THAT(commit_without_broker_2(false), Contains("not confirmed by the controller yet"));
     EXPECT_THAT(commit_without_broker_2(true), testing::ElementsAre("violated here"));
 }

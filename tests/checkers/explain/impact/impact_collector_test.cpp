@@ -40,7 +40,7 @@ TEST(Account, of_records_that_all_arrive_has_no_harm) {
     EXPECT_TRUE(script.finish().advice.empty());
 }
 
-TEST(Account, a_record_that_a_new_leader_lacks_is_lost_also_if_that_was_not_promised) {
+TEST(Account, a_record_that_a_new_leader_lacks_is_lost_also_if_that_was_not_guaranteed) {
     Script script(Script::with({.name = "producer-1", .acks = 1}));
     script.whole(0, 0);
     script.send(1);
@@ -86,7 +86,7 @@ TEST(Account, sends_that_failed_count_by_error_and_may_be_in_the_log_all_the_sam
     EXPECT_EQ(run_impact.failed[0].in_log, 1);
 }
 
-TEST(Account, records_that_are_too_large_are_refused_with_the_limit_that_they_exceed) {
+TEST(Account, records_that_are_too_large_are_rejected_with_the_limit_that_they_exceed) {
     RunConfig setup = Script::usual();
     setup.value_of = [](KeyOwner, std::string_view, std::string_view) {
         return std::string("1048576");

@@ -493,7 +493,7 @@ TEST_F(KraftRestartTest, a_voter_that_lost_its_disk_does_not_break_the_majority)
     EXPECT_FALSE(script.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftRestartTest, consequences_of_a_vote_by_a_wiped_voter_are_not_promised) {
+TEST_F(KraftRestartTest, consequences_of_a_vote_by_a_wiped_voter_are_not_guaranteed) {
     script.wipe(2);
     start(2, {.epoch = 0}, 0);
     using enum KraftRole;

@@ -80,7 +80,7 @@ TEST_F(LinearizabilityTest, a_failed_multi_that_changes_a_znode_is_rejected) {
     EXPECT_EQ(script.violated(), "linearizable_writes");
 }
 
-TEST_F(LinearizabilityTest, an_answer_before_the_commit_or_with_another_result_is_rejected) {
+TEST_F(LinearizabilityTest, a_response_before_the_commit_or_with_another_result_is_rejected) {
     send(1, "setData", "/a");
     respond(1, 3, "OK", {1});
     send(2, "setData", "/a");

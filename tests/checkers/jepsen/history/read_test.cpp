@@ -224,7 +224,7 @@ TEST(ReadHistory, a_process_does_one_operation_at_a_time_and_ends_what_it_began)
     EXPECT_EQ(rejection(poll + "\n" + sent), "2:30: process 1 ends a send and invoked a poll");
 }
 
-TEST(ReadHistory, a_file_of_another_kind_is_refused) {
+TEST(ReadHistory, a_file_of_another_kind_is_rejected) {
     EXPECT_EQ(rejection(""), "1:1: there is nothing in it");
     EXPECT_EQ(rejection("\n \n"), "1:1: there is nothing in it");
     EXPECT_EQ(rejection("[{\"index\":0}]"),

@@ -209,7 +209,7 @@ TEST(RemovalOfRecord, is_the_deletion_only_if_a_later_leader_brought_the_record_
 
 // --- What is lost, and was not promised.
 
-TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
+TEST_F(AckedSurvivesTest, acks_one_guarantees_nothing) {
     RunConfig setup = ScriptedTrial::usual();
     setup.producers[0].acks = 1;
     ScriptedTrial loose(setup);
@@ -223,7 +223,7 @@ TEST_F(AckedSurvivesTest, acks_one_promises_nothing) {
     EXPECT_EQ(loose.finish().result, Result::kHeld);
 }
 
-TEST_F(AckedSurvivesTest, the_loss_of_a_promised_record_comes_first) {
+TEST_F(AckedSurvivesTest, the_loss_of_a_guaranteed_record_comes_first) {
     trial.write_one(3);
     trial.read({0, 2}, 3);
     EXPECT_EQ(respond(trial), "violated*");
@@ -258,7 +258,7 @@ protected:
     ScriptedTrial trial{setup()};
 };
 
-TEST_F(UncleanTest, an_unclean_election_voids_the_promise) {
+TEST_F(UncleanTest, an_unclean_election_voids_the_guarantee) {
     trial.decide({.isr = {1}});
     trial.lead(1, 1, {1});
     trial.write(3, 1, 1, {1});

@@ -11,7 +11,7 @@ namespace {
 
 // --- Histories that it accepts.
 
-TEST(AtLeastOnce, without_an_acknowledgement_nothing_is_promised) {
+TEST(AtLeastOnce, without_an_acknowledgement_nothing_is_guaranteed) {
     Script script;
     script.send(0);
     script.batch(1, {0});
@@ -191,7 +191,7 @@ TEST(AtLeastOnce, a_record_that_a_new_leader_lacks_is_missing_and_the_witness_te
     EXPECT_EQ(script.fate(1), state::SendFate::kLost);
 }
 
-TEST(AtLeastOnce, a_record_lost_with_acks_1_is_missing_but_was_not_promised) {
+TEST(AtLeastOnce, a_record_lost_with_acks_1_is_missing_but_was_not_guaranteed) {
     Script script(Script::with({.name = "producer-1", .acks = 1}));
     script.whole(0, 0);
     script.final_read(0, 0, {});

@@ -275,7 +275,7 @@ std::string status_after_rejection_by_old_leader(bool is_under_way) {
     return script.status(Property::kAtMostOnce);
 }
 
-TEST(AtMostOnce, a_refusal_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
+TEST(AtMostOnce, a_rejection_by_a_replaced_leader_explains_only_a_batch_that_was_in_flight) {
     EXPECT_EQ(status_after_rejection_by_old_leader(true),
               "violated* rebootstrap-reaches-stale-leader");
     EXPECT_EQ(status_after_rejection_by_old_leader(false), "violated*");
@@ -417,14 +417,14 @@ TEST(AtMostOnce, a_lost_answer_leads_to_a_duplicate_without_idempotence) {
     EXPECT_EQ(verdict.witness[6].role, "producer-1/0 is read at 1");
 }
 
-TEST(AtMostOnce, with_idempotence_a_duplicate_breaks_a_promise) {
+TEST(AtMostOnce, with_idempotence_a_duplicate_breaks_a_guarantee) {
     Script script(Script::idempotent());
     write_twice(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
     EXPECT_EQ(script.status(Property::kAtMostOnce), "violated*");
 }
 
-TEST(AtMostOnce, with_retries_0_a_duplicate_breaks_a_promise) {
+TEST(AtMostOnce, with_retries_0_a_duplicate_breaks_a_guarantee) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     write_twice(script);
     script.final_read(0, 2, {{0, 0}, {1, 0}});
@@ -482,7 +482,7 @@ TEST(AtMostOnce, a_reader_that_is_given_an_offset_twice_is_given_a_record_twice)
               "consumer-1 read producer-1/0 at orders-0@0, and again at orders-0@0");
 }
 
-TEST(AtMostOnce, of_two_duplicates_the_one_that_breaks_a_promise_is_reported) {
+TEST(AtMostOnce, of_two_duplicates_the_one_that_breaks_a_guarantee_is_reported) {
     RunConfig setup = Script::usual();
     setup.producers.push_back({.name = "producer-2", .retries = 0});
     Script script(setup);

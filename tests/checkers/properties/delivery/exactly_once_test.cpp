@@ -9,14 +9,14 @@ namespace {
 
 // --- Histories that it accepts.
 
-TEST(ExactlyOnce, is_not_promised_without_idempotence) {
+TEST(ExactlyOnce, is_not_guaranteed_without_idempotence) {
     Script script;
     script.whole(0, 0);
     script.final_read(0, 1, {{0, 0}});
     EXPECT_EQ(script.status(Property::kExactlyOnce), "held");
 }
 
-TEST(ExactlyOnce, is_promised_with_idempotence_and_acks_all) {
+TEST(ExactlyOnce, is_guaranteed_with_idempotence_and_acks_all) {
     Script script(Script::idempotent());
     script.whole(0, 0);
     script.final_read(0, 1, {{0, 0}});
@@ -93,7 +93,7 @@ TEST(ExactlyOnce, a_loss_and_a_duplicate_are_two_cases) {
               "record producer-1/1 of orders-0 was acknowledged, but is missing");
 }
 
-TEST(ExactlyOnce, a_loss_with_acks_1_is_a_violation_but_was_not_promised) {
+TEST(ExactlyOnce, a_loss_with_acks_1_is_a_violation_but_was_not_guaranteed) {
     Script script(Script::with({.name = "producer-1", .acks = 1, .retries = 0}));
     script.whole(0, 0);
     script.final_read(0, 0, {});

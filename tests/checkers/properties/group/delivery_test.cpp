@@ -340,7 +340,7 @@ TEST(GroupDelivery, a_zombie_repeats_what_the_next_owner_processes) {
     EXPECT_EQ(script.status(kAtLeastOnce), "held*");
 }
 
-TEST(GroupDelivery, a_refused_commit_repeats_records) {
+TEST(GroupDelivery, a_rejected_commit_repeats_records) {
     GroupScript script;
     script.write(3);
     script.take("consumer-1", 0, PositionReason::kReset);
@@ -372,7 +372,7 @@ TEST(GroupDelivery, an_expired_offset_repeats_records) {
               "the committed offset 3 had expired after offsets.retention.minutes=10080");
 }
 
-TEST(GroupDelivery, a_lost_offset_breaks_the_promise_of_a_group_that_commits_first) {
+TEST(GroupDelivery, a_lost_offset_breaks_the_guarantee_of_a_group_that_commits_first) {
     GroupScript script(CommitTime::kBeforeProcessing);
     script.write(3);
     script.take("consumer-1", 0, PositionReason::kReset);
@@ -409,7 +409,7 @@ TEST(GroupDelivery, a_crash_between_commit_and_processing_skips_records) {
               "group billing skipped record producer-1/1 of orders-0");
 }
 
-TEST(GroupDelivery, a_commit_of_records_that_were_not_returned_breaks_the_promise) {
+TEST(GroupDelivery, a_commit_of_records_that_were_not_returned_breaks_the_guarantee) {
     GroupScript script(CommitTime::kAutomatic);
     script.write(6);
     script.take("consumer-1", 0, PositionReason::kReset);

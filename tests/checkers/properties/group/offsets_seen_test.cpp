@@ -34,7 +34,7 @@ private:
     }
 };
 
-TEST(OffsetsSeen, the_next_owner_may_begin_at_the_last_commit_or_at_one_without_an_answer) {
+TEST(OffsetsSeen, the_next_owner_may_begin_at_the_last_commit_or_at_one_without_a_response) {
     for (const std::int64_t position : {4, 6}) {
         MembersOnly script;
         script.respond(4);
@@ -58,7 +58,7 @@ TEST(OffsetsSeen, an_offset_that_nobody_committed_has_jumped) {
                 ::testing::EndsWith("jumped from 4 to 5"));
 }
 
-TEST(OffsetsSeen, an_older_offset_without_an_answer_was_committed_late) {
+TEST(OffsetsSeen, an_older_offset_without_a_response_was_committed_late) {
     MembersOnly script;
     script.respond(2, model::CommitOutcome::kUnknown);
     script.respond(4);

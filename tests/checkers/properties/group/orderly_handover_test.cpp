@@ -77,7 +77,7 @@ TEST(Handover, rejects_a_member_that_does_not_commit_all_that_it_has_processed) 
               "violated*");
 }
 
-TEST(Handover, is_not_promised_to_an_application_that_processes_while_it_polls) {
+TEST(Handover, is_not_guaranteed_to_an_application_that_processes_while_it_polls) {
     EXPECT_EQ(
         handover_after(give_back_at_once, 1, GroupScript::members(CommitTime::kAutomatic, false)),
         "violated");

@@ -264,7 +264,7 @@ TEST_F(GroupPropertiesTest, two_members_of_one_classic_generation_must_not_have_
 
 // --- group.commit-monotonic
 
-TEST_F(GroupPropertiesTest, offsets_that_go_up_are_as_promised) {
+TEST_F(GroupPropertiesTest, offsets_that_go_up_are_as_guaranteed) {
     take("consumer-1", 0);
     commit("consumer-1", 3);
     commit("consumer-1", 5);
@@ -280,7 +280,7 @@ TEST_F(GroupPropertiesTest, an_offset_may_go_back_with_the_position_of_the_consu
     EXPECT_EQ(verdict(Property::kCommitMonotonic).exposure.at("set_back_by_right"), 1);
 }
 
-TEST_F(GroupPropertiesTest, an_offset_that_goes_back_without_a_reason_breaks_the_promise) {
+TEST_F(GroupPropertiesTest, an_offset_that_goes_back_without_a_reason_breaks_the_guarantee) {
     take("consumer-1", 0);
     commit("consumer-1", 5);
     commit("consumer-1", 3);
@@ -337,7 +337,7 @@ TEST_F(GroupPropertiesTest, a_delayed_commit_of_the_same_member_is_accepted) {
     EXPECT_THAT(verdict(Property::kCommitMonotonic).reason, HasSubstr("one commit was delayed"));
 }
 
-TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {
+TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_rejected) {
     enter("", "Empty", 1);
     enter("Empty", "PreparingRebalance", 1);
     enter("PreparingRebalance", "CompletingRebalance", 2);
@@ -383,11 +383,11 @@ protected:
     }
 };
 
-TEST_F(RepeatedCommitTest, the_first_answer_does_not_promise_the_second_record) {
+TEST_F(RepeatedCommitTest, the_first_answer_does_not_guarantee_the_second_record) {
     EXPECT_EQ(survival_after_responses(1), "held*");
 }
 
-TEST_F(RepeatedCommitTest, the_second_answer_promises_the_second_record) {
+TEST_F(RepeatedCommitTest, the_second_answer_guarantees_the_second_record) {
     EXPECT_EQ(survival_after_responses(2), "violated*");
 }
 
@@ -457,7 +457,7 @@ TEST_F(GroupPropertiesTest, a_group_that_is_stable_and_complete_after_the_faults
     EXPECT_EQ(status(Property::kGroupStabilises), "held*");
 }
 
-TEST_F(GroupPropertiesTest, a_partition_that_nobody_reads_after_the_faults_breaks_the_promise) {
+TEST_F(GroupPropertiesTest, a_partition_that_nobody_reads_after_the_faults_breaks_the_guarantee) {
     enter("", "Stable", 1);
     take("consumer-1", 0);
     die("consumer-1");

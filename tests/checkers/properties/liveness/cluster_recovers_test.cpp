@@ -68,7 +68,7 @@ TEST(ClusterRecovers, without_a_fault_there_is_nothing_to_recover_from) {
     EXPECT_EQ(trial.about(Property::kClusterRecovers).status, Status::kVacuous);
 }
 
-TEST(ClusterRecovers, nothing_is_promised_while_faults_go_on) {
+TEST(ClusterRecovers, nothing_is_guaranteed_while_faults_go_on) {
     ScriptedTrial trial;
     trial.begin();
     trial.fault();
@@ -125,7 +125,7 @@ TEST_F(ClusterRecoversTest, rejects_a_directory_that_failed_in_an_earlier_incarn
 
 // --- Known causes.
 
-TEST_F(ClusterRecoversTest, nothing_is_promised_if_all_members_of_isr_and_elr_are_down) {
+TEST_F(ClusterRecoversTest, nothing_is_guaranteed_if_all_members_of_isr_and_elr_are_down) {
     trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}, .elr = {}});
     trial.crash("broker-1");
     trial.healed(false, "orders-0 has no leader");
@@ -153,7 +153,7 @@ TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_ar
               "(broker-1, broker-2)");
 }
 
-TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
+TEST_F(ClusterRecoversTest, is_not_guaranteed_if_most_controllers_are_down) {
     trial.crash("broker-2");
     trial.crash("broker-3");
     trial.healed(false, "there is no controller: most of them are down");
@@ -161,7 +161,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
     EXPECT_EQ(verdict().reason, "the controllers have no majority, because 2 of 3 are down");
 }
 
-TEST_F(ClusterRecoversTest, is_promised_if_most_controllers_have_failed_without_a_disk_fault) {
+TEST_F(ClusterRecoversTest, is_guaranteed_if_most_controllers_have_failed_without_a_disk_fault) {
     for (const char* name : {"broker-2", "broker-3"}) {
         trial.tell(name, model::NodeFailed{.node = name[7] - '0', .why = "a bug"});
         trial.tell(name, sim::ProcessDied{.death = sim::Death::kReturned});
@@ -175,7 +175,7 @@ TEST_F(ClusterRecoversTest, is_promised_if_most_controllers_have_failed_without_
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
 }
 
-TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_directory) {
+TEST_F(ClusterRecoversTest, is_not_guaranteed_if_a_broker_runs_without_a_failed_directory) {
     trial.fire_at_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
@@ -185,7 +185,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_di
     EXPECT_EQ(verdict().reason, "broker-1 continues without its log directory /a, which failed");
 }
 
-TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still_leads) {
+TEST_F(ClusterRecoversTest, is_guaranteed_for_a_partition_that_such_a_broker_still_leads) {
     trial.fire_at_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
     trial.decide({.isr = {1, 2}});
@@ -193,7 +193,7 @@ TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still
     EXPECT_EQ(in_short(verdict()), "violated*");
 }
 
-TEST_F(ClusterRecoversTest, is_not_promised_if_a_directory_fails_again_after_a_restart) {
+TEST_F(ClusterRecoversTest, is_not_guaranteed_if_a_directory_fails_again_after_a_restart) {
     trial.fire_at_sync("broker-1", "fails");
     for (int restarts = 0; restarts < 2; ++restarts) {
         trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});

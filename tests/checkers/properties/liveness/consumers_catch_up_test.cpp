@@ -230,7 +230,7 @@ protected:
 };
 
 TEST_F(CatchUpAfterLoss,
-       a_consumer_that_may_have_passed_the_lost_offsets_is_behind_without_a_promise) {
+       a_consumer_that_may_have_passed_the_lost_offsets_is_behind_without_a_guarantee) {
     deliver(1);
     lose_and_write_again();
     end();

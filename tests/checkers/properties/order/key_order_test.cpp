@@ -113,7 +113,7 @@ TEST_F(KeyOrderTest, an_empty_key_is_a_key) {
     EXPECT_EQ(script.status(Property::kOrderKey), "violated*");
 }
 
-TEST(KeyOrder, is_not_promised_when_retries_may_overtake) {
+TEST(KeyOrder, is_not_guaranteed_when_retries_may_overtake) {
     Script script;
     script.whole(1, 0, kA);
     script.whole(0, 1, kA);

@@ -128,14 +128,14 @@ TEST(ProducerOrder, in_a_deleted_topic_only_records_that_were_cut_off_have_no_or
     EXPECT_EQ(lost.status(Property::kOrderProducer), "held*");
 }
 
-TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_promise) {
+TEST(ProducerOrder, with_one_request_in_flight_a_reordering_breaks_a_guarantee) {
     Script script(Script::with(kOneInFlight));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_promise) {
+TEST(ProducerOrder, with_idempotence_a_reordering_breaks_a_guarantee) {
     Script script(Script::idempotent());
     script.identity(7, 0).whole(0, 0);
     overtake(script, 1);
@@ -177,7 +177,7 @@ TEST(ProducerOrder, an_overtaken_batch_expires_only_if_the_log_did_not_know_its_
     }
 }
 
-TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_promise) {
+TEST(ProducerOrder, with_retries_0_a_reordering_breaks_a_guarantee) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     overtake(script);
     script.final_read(0, 2, {{0, 1}, {1, 0}});
@@ -202,7 +202,7 @@ TEST(ProducerOrder, rejects_a_reordering_within_a_batch) {
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaking_a_promise) {
+TEST(ProducerOrder, a_send_that_was_given_up_before_may_come_late_without_breaking_a_guarantee) {
     Script script(Script::with(kOneInFlight));
     script.send(0);
     script.batch(1, {0});
@@ -227,7 +227,7 @@ TEST(ProducerOrder, an_abandoned_send_may_be_overtaken_by_one_queued_before_but_
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated failed-send-written-late");
 }
 
-TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_survive) {
+TEST(ProducerOrder, a_late_attempt_breaks_a_guarantee_if_the_first_copy_had_to_survive) {
     Script script(Script::with(kOneInFlight));
     script.send(0);
     script.batch(1, {0});
@@ -238,7 +238,7 @@ TEST(ProducerOrder, a_late_attempt_breaks_a_promise_if_the_first_copy_had_to_sur
     EXPECT_EQ(script.status(Property::kOrderProducer), "violated*");
 }
 
-TEST(ProducerOrder, a_send_abandoned_only_after_the_later_one_went_out_breaks_a_promise) {
+TEST(ProducerOrder, a_send_abandoned_only_after_the_later_one_went_out_breaks_a_guarantee) {
     Script script(Script::with({.name = "producer-1", .retries = 0}));
     script.send(0);
     script.batch(1, {0});

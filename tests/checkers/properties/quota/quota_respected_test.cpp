@@ -144,7 +144,7 @@ TEST_F(QuotaRespectedTest, rejects_fetches_that_can_never_pass) {
     EXPECT_EQ(found.guaranteed, Guaranteed::kYes);
 }
 
-TEST_F(QuotaRespectedTest, a_single_batch_above_the_quota_of_all_windows_is_not_promised) {
+TEST_F(QuotaRespectedTest, a_single_batch_above_the_quota_of_all_windows_is_not_guaranteed) {
     set("user alice", kOut, 1000);
     charge.batches = 1;
     for (int i = 0; i < 3; ++i) request(kOut, 18'000, 8);

@@ -94,7 +94,7 @@ public:
     std::int64_t applied = 0;  // By broker-1.
 };
 
-TEST(Security, a_cluster_without_it_promises_nothing) {
+TEST(Security, a_cluster_without_it_guarantees_nothing) {
     ScriptedTrial trial;
     trial.begin();
     trial.write(0);
@@ -188,7 +188,7 @@ TEST(Authenticated, a_certificate_is_valid_within_its_dates_and_gives_the_princi
 
 // --- security.authorized
 
-TEST(Authorized, only_the_answer_of_kafkas_rules_is_accepted) {
+TEST(Authorized, only_the_response_of_kafkas_rules_is_accepted) {
     using enum AclAction;
     constexpr AclPattern kPrefixed = AclPattern::kPrefixed;
     const struct {
@@ -263,7 +263,7 @@ TEST(Authorized, a_decision_uses_a_growing_prefix_of_committed_records) {
           "before it had loaded the ACLs"}});
 }
 
-TEST(Authorized, a_node_that_lacks_a_revocation_is_reported_with_the_time_and_breaks_no_promise) {
+TEST(Authorized, a_node_that_lacks_a_revocation_is_reported_with_the_time_and_breaks_no_guarantee) {
     SecureTrial trial;
     trial.add({}), trial.apply(), trial.remove("0"), trial.apply("broker-3");
     trial.wait(2_s), trial.ask({}), trial.wait(5500_ms), trial.ask({});
@@ -447,7 +447,7 @@ TEST(AccessRejections, an_expired_login_has_two_possible_causes) {
     EXPECT_THAT(rejection.fix, HasSubstr("waited behind a slow one"));
 }
 
-TEST(AccessRejections, only_a_client_that_is_still_refused_after_healing_may_be_stuck) {
+TEST(AccessRejections, only_a_client_that_is_still_rejected_after_healing_may_be_stuck) {
     SecureTrial trial;
     const auto caveats = [&](const char* client) {
         return trial.caveats(Anomaly::kConsumerBehind, {.client = client});

@@ -31,7 +31,7 @@ TEST(Atomicity, accepts_a_committed_transaction_and_an_aborted_one) {
     EXPECT_EQ(script.status(Property::kAtLeastOnce), "held*");
 }
 
-TEST(Atomicity, a_commit_without_an_answer_may_go_either_way) {
+TEST(Atomicity, a_commit_without_a_response_may_go_either_way) {
     TransactionScript script;
     script.begin(1);
     script.put(0, 0);

@@ -207,7 +207,7 @@ TEST(PipelineDelivery, rejects_a_result_whose_fold_does_not_follow_from_its_inpu
 
 // --- The promise.
 
-TEST(PipelineDelivery, exactly_once_is_promised_with_transactions_of_version_1_too) {
+TEST(PipelineDelivery, exactly_once_is_guaranteed_with_transactions_of_version_1_too) {
     RunConfig setup = PipelineScript::pipeline();
     setup.transaction_version = 1;
     PipelineScript script(setup);

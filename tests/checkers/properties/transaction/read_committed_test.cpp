@@ -39,7 +39,7 @@ TEST(ReadCommittedTest, a_consumer_leaves_out_what_is_aborted) {
     EXPECT_EQ(script.status(Property::kAckedSurvives), "held*");
 }
 
-TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_promised_nothing) {
+TEST(ReadCommittedTest, a_consumer_with_read_uncommitted_gets_all_and_is_guaranteed_nothing) {
     RunConfig setup = TransactionScript::transactional();
     setup.consumers[0].reads_committed = false;
     TransactionScript script(setup);
@@ -193,7 +193,7 @@ TEST(TransactionsCloseTest, rejects_a_transaction_that_a_late_record_opened_agai
     EXPECT_EQ(script.verdict(Property::kTransactionProtocol).status, Status::kViolated);
 }
 
-TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_promised_without_verification) {
+TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_guaranteed_without_verification) {
     RunConfig setup = TransactionScript::transactional();
     setup.transaction_version = 0;
     setup.verifies_transactions = false;

@@ -127,7 +127,7 @@ TEST(ModernMember, repeats_everything_after_an_error) {
     EXPECT_EQ(heartbeat.topic_partitions->size(), 1u);
 }
 
-TEST(ModernMember, is_refused_for_good_by_errors_that_do_not_pass) {
+TEST(ModernMember, is_rejected_for_good_by_errors_that_do_not_pass) {
     ModernMember member = new_member();
     member.on_error(ErrorCode::kUnreleasedInstanceId);
     EXPECT_EQ(member.state(), ModernState::kFailed);

@@ -115,7 +115,7 @@ TEST(OffsetCommits, callbacks_come_in_order_and_before_a_later_synchronous_commi
     EXPECT_EQ(world.coordinator.committed, (std::vector<std::int64_t>{1, 2, 3}));
 }
 
-TEST(OffsetCommits, a_commit_without_an_answer_has_an_unknown_outcome) {
+TEST(OffsetCommits, a_commit_without_a_response_has_an_unknown_outcome) {
     CommitWorld world;
     world.coordinator.commit_script = {{.close = true}};
     world.run([](sim::Fiber& fiber, Consumer& consumer) {

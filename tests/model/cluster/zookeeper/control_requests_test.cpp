@@ -60,7 +60,7 @@ struct ForgedWorld : ZkWorld {
     const std::string target;
 };
 
-TEST(ControlRequests, those_for_an_earlier_registration_are_refused) {
+TEST(ControlRequests, those_for_an_earlier_registration_are_rejected) {
     ForgedWorld world;
     const auto error_with = [&](auto request, std::int64_t difference) {
         request.broker_epoch += difference;
@@ -75,7 +75,7 @@ TEST(ControlRequests, those_for_an_earlier_registration_are_refused) {
     EXPECT_TRUE(world.target_leads());
 }
 
-TEST(ControlRequests, those_of_an_earlier_controller_are_refused) {
+TEST(ControlRequests, those_of_an_earlier_controller_are_rejected) {
     ForgedWorld world;
     auto later = world.addressed<wire::StopReplicaRequest>();
     later.controller_epoch = 2;

@@ -20,7 +20,7 @@ TEST(ZkMembership, a_cluster_starts_with_one_server_or_with_five) {
     }
 }
 
-TEST(ZkMembership, invalid_topologies_are_refused_with_their_key) {
+TEST(ZkMembership, invalid_topologies_are_rejected_with_their_key) {
     const auto key_of = [](const ClusterConfig& config) {
         return check(config).value_or(ClusterError{}).key;
     };

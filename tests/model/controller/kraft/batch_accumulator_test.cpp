@@ -72,7 +72,7 @@ TEST(BatchAccumulatorTest, an_atomic_append_is_never_split) {
     EXPECT_EQ(drained(batches), (Texts{"40-44 e3", "45-50 e3"}));
 }
 
-TEST(BatchAccumulatorTest, what_does_not_fit_is_refused_and_takes_no_offset) {
+TEST(BatchAccumulatorTest, what_does_not_fit_is_rejected_and_takes_no_offset) {
     BatchAccumulator batches = accumulator();
     EXPECT_EQ(batches.append(records(12), Atomicity::kOneBatch, now(1_s)),
               tl::make_unexpected(RaftAppendError::kTooLarge));

@@ -21,7 +21,7 @@ TEST(ElectionStateTest, is_read_back) {
     }
 }
 
-TEST(ElectionStateTest, a_torn_or_foreign_file_is_refused) {
+TEST(ElectionStateTest, a_torn_or_foreign_file_is_rejected) {
     const std::string good = to_json({.epoch = LeaderEpoch(3), .leader = BrokerId(1)});
     for (std::size_t size = 0; size < good.size(); ++size) {
         EXPECT_EQ(from_json(good.substr(0, size)), std::nullopt) << size;

@@ -122,7 +122,7 @@ TEST(RaftRequestsTest, a_follower_that_has_not_fetched_yet_grants_a_pre_vote_but
     EXPECT_EQ(node.vote(node.vote_of(2, 3, kVote)), "NONE epoch=3 leader=1");
 }
 
-TEST(RaftRequestsTest, a_vote_that_makes_no_sense_is_refused) {
+TEST(RaftRequestsTest, a_vote_that_makes_no_sense_is_rejected) {
     Lonely node;
     const auto edited = [&](const std::function<void(wire::VoteRequest&)>& edit) {
         wire::VoteRequest request = node.vote_of(1, 3, kVote);
@@ -156,7 +156,7 @@ TEST(RaftRequestsTest, a_vote_that_makes_no_sense_is_refused) {
     EXPECT_EQ(edited([](auto& it) { it.cluster_id = "other"; }), "INCONSISTENT_CLUSTER_ID");
 }
 
-TEST(RaftRequestsTest, a_request_for_another_voter_or_directory_is_refused) {
+TEST(RaftRequestsTest, a_request_for_another_voter_or_directory_is_rejected) {
     Lonely node;
     wire::VoteRequest to_two = node.vote_of(1, 3, kVote);
     to_two.voter_id = 2;
@@ -279,7 +279,7 @@ TEST(RaftRequestsTest, a_leader_gives_records_or_says_from_where_the_logs_differ
     EXPECT_GT(nothing.snapshot_id.end_offset, 0);  // Shorter than all that led to it.
 }
 
-TEST(RaftRequestsTest, a_fetch_that_makes_no_sense_is_refused) {
+TEST(RaftRequestsTest, a_fetch_that_makes_no_sense_is_rejected) {
     Led led;
     const std::int32_t epoch = led.raft().leader_and_epoch().epoch.value();
     EXPECT_EQ(led.fetched(led.fetch_from(-1, epoch)).error_code, ErrorCode::kInvalidRequest);

@@ -30,7 +30,7 @@ TEST(SnapshotCodecTest, what_is_written_is_read_back_in_as_many_batches_as_it_ta
     }
 }
 
-TEST(SnapshotCodecTest, a_file_that_was_cut_or_changed_is_refused) {
+TEST(SnapshotCodecTest, a_file_that_was_cut_or_changed_is_rejected) {
     const SnapshotContents written = contents(20);
     const auto file = encode_snapshot(written, 5'000, 300);
     for (std::size_t size = 0; size < file.size(); ++size) {

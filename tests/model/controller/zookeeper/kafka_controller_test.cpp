@@ -261,7 +261,7 @@ TEST_F(ZkController, damaged_topic_is_ignored_until_it_is_repaired) {
     EXPECT_EQ(state(), "3@0 3");
 }
 
-TEST_F(ZkController, write_is_refused_and_nothing_is_sent_after_the_controller_epoch_changed) {
+TEST_F(ZkController, write_is_rejected_and_nothing_is_sent_after_the_controller_epoch_changed) {
     start();
     tool(Request::set_data(znodes::kControllerEpochPath, "1"));
     sent_.to.clear();

@@ -26,7 +26,7 @@ TEST(ConsumerProtocol, reads_what_it_wrote) {
     EXPECT_EQ(partitions_of(*assignment), kPartitions);
 }
 
-TEST(ConsumerProtocol, refuses_bytes_that_are_no_subscription) {
+TEST(ConsumerProtocol, rejects_bytes_that_are_no_subscription) {
     EXPECT_FALSE(decode_subscription(wire::Bytes::copy_of("?")));
     EXPECT_FALSE(decode_subscription(wire::Bytes()));
     EXPECT_FALSE(decode_subscription(wire::Bytes::copy_of("\xff\xff garbage")));

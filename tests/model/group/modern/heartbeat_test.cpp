@@ -35,7 +35,7 @@ ErrorCode error_with(Change change) {
 }
 
 // As Kafka 4.4 answers.
-TEST(ConsumerGroupHeartbeat, is_refused_if_any_field_is_invalid) {
+TEST(ConsumerGroupHeartbeat, is_rejected_if_any_field_is_invalid) {
     EXPECT_EQ(error_of(good_join()), ErrorCode::kNone);
     const auto invalid = ErrorCode::kInvalidRequest;
     EXPECT_EQ(error_with([](Request& join) { join.group_id = ""; }), invalid);
@@ -51,7 +51,7 @@ TEST(ConsumerGroupHeartbeat, is_refused_if_any_field_is_invalid) {
     EXPECT_EQ(error_with([](Request& join) { join.member_epoch = -3; }), invalid);
 }
 
-TEST(ConsumerGroupHeartbeat, is_refused_with_an_unknown_assignor) {
+TEST(ConsumerGroupHeartbeat, is_rejected_with_an_unknown_assignor) {
     const auto unsupported = ErrorCode::kUnsupportedAssignor;
     EXPECT_EQ(error_with([](Request& join) { join.server_assignor = "missing"; }), unsupported);
     EXPECT_EQ(error_with([](Request& join) { join.server_assignor = ""; }), unsupported);

@@ -127,7 +127,7 @@ TEST(Migration, a_group_is_downgraded_when_its_last_member_of_the_new_protocol_l
     EXPECT_EQ(world.classic()->members[0].assignment, assignment({{"orders", 1}}));
 }
 
-TEST(Migration, a_group_refuses_classic_members_that_are_no_consumers) {
+TEST(Migration, a_group_rejects_classic_members_that_are_no_consumers) {
     GroupWorld world = world_with_orders();
     world.heartbeat(modern_join("alice"));
     const auto inconsistent = ErrorCode::kInconsistentGroupProtocol;

@@ -99,7 +99,7 @@ TEST_F(Zab, a_leader_without_followers_commits_nothing_and_stops_within_a_tick) 
     EXPECT_EQ(ensemble.last_stop_reason.at(3), ZabReason::kQuorumLost);
 }
 
-TEST_F(Zab, an_idle_ensemble_emits_no_facts) {
+TEST_F(Zab, an_idle_ensemble_emits_no_events) {
     const auto before = ensemble.simulation.trace().size();
     ensemble.run_for(60_s);
     EXPECT_EQ(ensemble.simulation.trace().size(), before);

@@ -111,7 +111,7 @@ TEST(JavaClientFile, has_a_producer_a_consumer_or_both) {
     with_safer_clients({"c.properties", "acks : 1\ngroup.id=g\nretries=\\\n  0\n"});
 }
 
-TEST(JavaClientFile, is_refused_if_it_is_invalid_or_of_a_framework_with_other_defaults) {
+TEST(JavaClientFile, is_rejected_if_it_is_invalid_or_of_a_framework_with_other_defaults) {
     EXPECT_THAT(rejection_of_text("p", "linger.ms=1\nacks=2\n"), HasSubstr("p:2:1: invalid value"));
     EXPECT_THAT(rejection_of_text("p", "acks=${ACKS}\n"), HasSubstr("${ACKS}"));
     for (const char* text : {"bootstrap.servers=a:1\napplication.id=counts\n",
@@ -351,7 +351,7 @@ Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 
                 HasSubstr("min.insync.replicas=2 --entity-type topics --entity-name old"));
 }
 
-TEST(TopicDescriptionsFile, is_refused_if_it_is_incomplete) {
+TEST(TopicDescriptionsFile, is_rejected_if_it_is_incomplete) {
     const std::string topic = "Topic: t PartitionCount: 2 ReplicationFactor: 1 Configs:\n";
     const std::string partition = " Topic: t Partition: 0 Leader: 1 Replicas: ";
     EXPECT_THAT(rejection_of_text("f", topic + partition + "1 Isr: 1\n"),

@@ -301,7 +301,7 @@ TEST(ReadFiles, a_change_without_a_place_is_an_instruction) {
               "In line 2 of v.yaml, set extraConfigYaml: log.flush.interval.ms: 2");
 }
 
-TEST(ReadFiles, a_file_of_no_format_is_refused_with_its_line_and_the_formats) {
+TEST(ReadFiles, a_file_of_no_format_is_rejected_with_its_line_and_the_formats) {
     const std::pair<std::string, std::string> cases[] = {
         {"", "f: the file is empty"},
         {"# Nothing.\n\n", "f: the file is empty"},
@@ -357,7 +357,7 @@ TEST(ReadFiles, a_value_that_matters_must_be_known_and_valid) {
                 HasSubstr("log.retention.hours has its default, since ${HOURS} is not resolved"));
 }
 
-TEST(ReadFiles, files_of_different_clusters_are_refused) {
+TEST(ReadFiles, files_of_different_clusters_are_rejected) {
     const FileText first{"a", "broker.id=1\nzookeeper.connect=z:2181\n"};
     EXPECT_THAT(rejection({first, {"b", first.text}}),
                 HasSubstr("b:1:1: a second node has the id 1"));

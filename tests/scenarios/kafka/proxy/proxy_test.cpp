@@ -126,7 +126,7 @@ protected:
     std::vector<std::string> events_;
 };
 
-TEST_F(ProxyTest, a_port_refuses_while_that_of_the_node_is_closed) {
+TEST_F(ProxyTest, a_port_rejects_while_that_of_the_node_is_closed) {
     run([&](sim::Fiber& fiber) {
         EXPECT_EQ(failure_of(connect(fiber)), NetworkError::kRefused);
         open_port(fiber, "broker-1", Service::kBroker);
@@ -273,7 +273,7 @@ TEST_F(ProxyTest, a_cut_stops_the_connections_of_one_node_and_not_those_of_anoth
     });
 }
 
-TEST_F(ProxyTest, both_nodes_of_a_call_emit_its_facts_with_the_error) {
+TEST_F(ProxyTest, both_nodes_of_a_call_emit_its_events_with_the_error) {
     namespace wire = model::wire;
     run([&](sim::Fiber& fiber) {
         open_port(fiber, "broker-1", Service::kBroker);

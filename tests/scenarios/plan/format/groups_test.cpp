@@ -89,7 +89,7 @@ TEST(Groups, have_members_that_a_random_target_can_mean) {
     EXPECT_EQ(members, (std::set<Target>{"consumer-1", "consumer-2"}));
 }
 
-TEST(Groups, are_refused_without_topics_or_with_two_ways_to_name_them) {
+TEST(Groups, are_rejected_without_topics_or_with_two_ways_to_name_them) {
     EXPECT_EQ(rejection_of(with_consumer("group = \"billing\"")),
               "s.toml:11:1: a member of a group needs 'topics' (an array of names) or 'pattern' (a "
               "regular expression)\n");
@@ -103,7 +103,7 @@ TEST(Groups, are_refused_without_topics_or_with_two_ways_to_name_them) {
               "s.toml:12:9: expected the name of a group in quotes, found ''\n");
 }
 
-TEST(Groups, are_refused_with_a_commit_that_there_is_not) {
+TEST(Groups, are_rejected_with_a_commit_that_there_is_not) {
     EXPECT_EQ(
         rejection_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncommit = \"afterwards\"")),
@@ -120,7 +120,7 @@ TEST(Groups, are_missing_where_keys_of_members_are) {
               "missing\n");
 }
 
-TEST(Groups, are_refused_with_times_that_do_not_fit) {
+TEST(Groups, are_rejected_with_times_that_do_not_fit) {
     const auto member = [](const std::string& times) {
         return rejection_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncount = 3\n" + times));

@@ -91,7 +91,7 @@ TEST(BrokerFileTest, an_unknown_key_that_may_be_a_secret_is_replaced_by_its_line
               "broker.session.timeout.ms=5000\nnum.replica.fetchers=2\nvendor.key=[hidden]\n");
 }
 
-TEST(BrokerFileTest, a_wrong_value_is_refused_with_its_file_and_line) {
+TEST(BrokerFileTest, a_wrong_value_is_rejected_with_its_file_and_line) {
     EXPECT_EQ(with_file("# mine\nnum.partitions=many\nlog.segment.bytes=1\n"),
               "own.properties:2: Invalid value many for configuration num.partitions: allowed is "
               "at least 1\n"
@@ -118,7 +118,7 @@ TEST(BrokerFileTest, gives_replicas_and_partitions_to_the_topics_that_have_none_
     EXPECT_EQ(read_plan(to_toml(plan, Defaults::kOmitted), "")->topics, plan.topics);
 }
 
-TEST(BrokerFileTest, of_another_kind_is_refused_with_its_line_and_points_to_the_audit) {
+TEST(BrokerFileTest, of_another_kind_is_rejected_with_its_line_and_points_to_the_audit) {
     const auto found_in = [](std::string_view text) -> std::string {
         const auto file = read_server_properties(text, "f");
         if (file) return "";

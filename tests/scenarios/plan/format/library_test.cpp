@@ -20,7 +20,7 @@ TEST(ScenarioLibrary, is_read_without_an_error) {
     }
 }
 
-TEST(ScenarioLibrary, is_read_or_refused_wherever_it_is_cut_off_or_spoilt) {
+TEST(ScenarioLibrary, is_read_or_rejected_wherever_it_is_cut_off_or_spoilt) {
     for (const auto& path : library_files()) {
         const std::string text = text_of(path);
         for (std::size_t at = 0; at < text.size(); at += 61) {

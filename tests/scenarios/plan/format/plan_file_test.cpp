@@ -35,7 +35,7 @@ TEST(PlanFile, says_which_line_a_fault_stands_in) {
     EXPECT_EQ(plan->faults.at(0).line, 1 + std::ranges::count(before, '\n'));
 }
 
-TEST(PlanFile, can_be_read_or_refused_without_a_broker) {
+TEST(PlanFile, can_be_read_or_rejected_without_a_broker) {
     const Plan plan{.scenario = "x", .cluster = model::ClusterConfig::separate(0, 1)};
     const auto back = read_plan(to_toml(plan), "plan.toml");
     EXPECT_TRUE(back || !back.error().empty());

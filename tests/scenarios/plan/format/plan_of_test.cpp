@@ -198,7 +198,7 @@ TEST(PlanOfAScenario, begins_a_rule_with_the_sends_of_a_shorter_list_even_in_a_r
     }
 }
 
-TEST(PlanOfAScenario, is_refused_with_a_rule_that_has_no_pace) {
+TEST(PlanOfAScenario, is_rejected_with_a_rule_that_has_no_pace) {
     std::string text = to_toml(plan_of(
         scenario_of("topic = [{ name = 't' }]\nproducer = [{ topic = 't', rate = 9999 }]"), 1));
     text.replace(text.find("rate = 9999"), 4, "keys");
@@ -213,7 +213,7 @@ TEST(PlanOfAScenario, is_not_drawn_with_faults_of_a_hunt_that_need_a_missing_top
     EXPECT_EQ(to_string(scenario.error()), "s.toml:1:19: some of these kinds need a [[topic]]\n");
 }
 
-TEST(PlanOfAScenario, heals_a_core_that_can_keep_the_promises) {
+TEST(PlanOfAScenario, heals_a_core_that_can_keep_the_guarantees) {
     std::set<std::vector<Target>> cores;
     for (std::uint64_t seed = 0; seed < 50; ++seed) {
         std::string text = small_scenario();

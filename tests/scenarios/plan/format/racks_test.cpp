@@ -44,7 +44,7 @@ TEST(Racks, go_in_turn_to_each_kind_of_node_and_a_consumer_is_in_its_client_rack
     EXPECT_EQ(format::racks_by_host(plan_of(with_racks(clients + ensemble), 1)), zookeeper);
 }
 
-TEST(Racks, that_do_not_exist_are_refused_at_their_place) {
+TEST(Racks, that_do_not_exist_are_rejected_at_their_place) {
     const std::string two = "cluster.racks = ['a', 'b']\n";
     EXPECT_EQ(errors_of_racks(two + "fault = [{ at = '1s', crash = ['broker-1', 'rack(c)'] }]"),
               "s.toml:2:44: there is no rack 'c'; there are a, b\n");

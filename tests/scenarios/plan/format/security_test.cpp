@@ -107,7 +107,7 @@ certificate = [{ of = "controller-101", lifetime = "9s" }]
     EXPECT_EQ(*back, plan) << text;
 }
 
-TEST(SecurityTable, is_refused_with_the_line_and_what_was_expected) {
+TEST(SecurityTable, is_rejected_with_the_line_and_what_was_expected) {
     const std::string acl = kSecured + "[[security.acl]]\n";
     const std::string zookeeper = "[cluster]\nzookeepers = 1\n";
     const std::vector<std::array<std::string, 3>> cases{

@@ -56,7 +56,7 @@ TEST(Transactions, are_of_producers_with_a_transactional_id) {
     EXPECT_EQ(read_plan(to_toml(plan), "plan.toml")->producers, plan.producers);
 }
 
-TEST(Transactions, are_refused_without_idempotence) {
+TEST(Transactions, are_rejected_without_idempotence) {
     const auto producer = [](const std::string& config) {
         return rejection_in(with_producer("transactional_id = \"t\"\nconfig = { " + config + " }"));
     };
@@ -123,7 +123,7 @@ TEST(Pipelines, have_workers_in_a_group_each_with_a_transactional_id) {
     EXPECT_EQ(read_plan(to_toml(plan), "plan.toml")->pipelines, plan.pipelines);
 }
 
-TEST(Pipelines, are_refused_if_they_cannot_work) {
+TEST(Pipelines, are_rejected_if_they_cannot_work) {
     EXPECT_EQ(rejection_in(with_pipeline()), "");
     EXPECT_EQ(rejection_in(with_pipeline("abort_ratio = 100")),
               "s.toml:29:15: a pipeline that aborts all transactions makes no progress\n");

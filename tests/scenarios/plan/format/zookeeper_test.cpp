@@ -72,7 +72,7 @@ TEST(PlanOfKraft, does_not_mention_zookeeper) {
               std::string::npos);
 }
 
-TEST(FileWithZooKeeper, is_refused_with_an_impossible_ensemble) {
+TEST(FileWithZooKeeper, is_rejected_with_an_impossible_ensemble) {
     EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 2"),
               "s.toml:2:14: expected 1, 3 or 5 ZooKeeper servers, or 0 for KRaft, found 2\n");
     EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\ncontrollers = 3"),
@@ -102,7 +102,7 @@ void expect_only_with(const std::string& mode, const std::string& other,
     EXPECT_NE(errors.find(part.reason), std::string::npos) << errors;
 }
 
-TEST(FileWithZooKeeper, is_refused_at_the_line_that_needs_kraft) {
+TEST(FileWithZooKeeper, is_rejected_at_the_line_that_needs_kraft) {
     for (const PartOfOneMode& part : std::vector<PartOfOneMode>{
              {"[cluster.features]\neligible.leader.replicas.version = 1", "is not possible"},
              {"[cluster.features]\ntransaction.version = 2", "is not possible"},
@@ -117,7 +117,7 @@ TEST(FileWithZooKeeper, is_refused_at_the_line_that_needs_kraft) {
     }
 }
 
-TEST(FileWithKraft, is_refused_at_the_line_that_needs_zookeeper) {
+TEST(FileWithKraft, is_rejected_at_the_line_that_needs_zookeeper) {
     constexpr auto kNeeds = "needs a cluster with ZooKeeper";
     for (const PartOfOneMode& part : std::vector<PartOfOneMode>{
              {kMember + "config = { 'offsets.storage' = 'zookeeper' }", "is not possible"},

@@ -36,7 +36,7 @@ std::vector<ClientError> errors_in(std::string_view lines) {
     return run(short_plan_with(lines)).verdict.run_impact.client_errors;
 }
 
-TEST(Incident, a_member_without_a_common_assignor_is_refused_with_both_values) {
+TEST(Incident, a_member_without_a_common_assignor_is_rejected_with_both_values) {
     EXPECT_THAT(page_of(plan_of_incident("two_assignors")),
                 AllOf(StartsWith("REJECTED: 1 of 2 consumers (the run passes) consumer-2 got the "
                                  "error INCONSISTENT_GROUP_PROTOCOL"),
@@ -84,7 +84,7 @@ TEST(Incident, partitions_with_the_same_lack_are_counted_and_not_listed) {
               HasSubstr("Set replicas=[1, 2] on topic __consumer_offsets (it is [3, 4] now)")));
 }
 
-TEST(Incident, records_without_keys_are_refused_with_the_cleanup_policy) {
+TEST(Incident, records_without_keys_are_rejected_with_the_cleanup_policy) {
     EXPECT_THAT(page_of(plan_of_incident("no_keys")),
                 HasSubstr("INVALID_RECORD: cleanup.policy=compact of topic t needs keys"));
 }
@@ -125,7 +125,7 @@ TEST(ClientErrors, errors_after_which_a_client_retries_are_not_listed) {
                 testing::IsEmpty());
 }
 
-TEST(ClientErrors, a_group_that_a_setting_keeps_from_reading_breaks_no_promise) {
+TEST(ClientErrors, a_group_that_a_setting_keeps_from_reading_breaks_no_guarantee) {
     const checkers::Verdict verdict = run(short_plan_with(
                                               R"(
                 [[consumer]]

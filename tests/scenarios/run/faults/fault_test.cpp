@@ -348,7 +348,7 @@ TEST_F(Faults, a_process_killed_by_two_faults_restarts_when_both_end) {
 
 // --- Moments.
 
-TEST_F(Faults, a_fault_begins_at_the_moment_of_a_fact) {
+TEST_F(Faults, a_fault_begins_at_the_moment_of_an_event) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{1, 2, 3}, {1, 2, 3}};
     plan.faults = {{.action = fault::Crash{"broker-1"},
@@ -370,7 +370,7 @@ TEST_F(Faults, a_fault_begins_at_the_moment_of_a_fact) {
     EXPECT_EQ(run_.log[*cause].at, run_.log[began].at);
 }
 
-TEST_F(Faults, a_fault_begins_so_long_after_the_fact) {
+TEST_F(Faults, a_fault_begins_so_long_after_the_event) {
     Plan plan = small_plan();
     plan.faults = {
         {.action = fault::Pause{"broker-1"},

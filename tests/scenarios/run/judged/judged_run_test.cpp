@@ -96,7 +96,7 @@ TEST(JudgedRun, with_acks_all_a_partitioned_leader_loses_no_records) {
 }
 
 /// KIP-966, without ELR: the last in sync loses its power, and who has all follows it.
-TEST(JudgedRun, the_last_replica_standing_loses_what_was_not_promised) {
+TEST(JudgedRun, the_last_replica_standing_loses_what_was_not_guaranteed) {
     Plan plan = small_plan();
     plan.cluster.features["eligible.leader.replicas.version"] = 0;
     all_to_one(plan, "all");

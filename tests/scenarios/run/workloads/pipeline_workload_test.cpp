@@ -64,7 +64,7 @@ TEST(PipelineWorkload, repeats_what_it_has_aborted) {
     EXPECT_GT(run.count("record_transformed"), outputs_by_input(run).size());
 }
 
-TEST(PipelineWorkload, begins_behind_deleted_inputs_without_breaking_a_promise) {
+TEST(PipelineWorkload, begins_behind_deleted_inputs_without_breaking_a_guarantee) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {2_s, 2_s};
     plan.faults = {fault_at(1_s, fault::DeleteRecords{"orders-0"})};
@@ -83,7 +83,7 @@ TEST(PipelineWorkload, cannot_restore_states_from_deleted_results) {
     EXPECT_EQ(verdict.run_impact.impacts.front().impact, checkers::Impact::kWrong);
 }
 
-TEST(PipelineWorkload, is_refused_with_a_timeout_above_the_maximum) {
+TEST(PipelineWorkload, is_rejected_with_a_timeout_above_the_maximum) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().producer_config["transaction.timeout.ms"] = "900001";
     plan.phases.healing.within = 10_s;

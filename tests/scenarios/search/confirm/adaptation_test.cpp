@@ -48,7 +48,7 @@ TEST(Adaptation, simulates_a_plan_that_names_a_real_kafka) {
     EXPECT_FALSE(adapted.plan.on || adapted.control.value().plan.on);
 }
 
-TEST(Adaptation, refuses_a_power_loss_only_in_real_time) {
+TEST(Adaptation, rejects_a_power_loss_only_in_real_time) {
     const Plan plan = plan_named("power_loss_all");
     EXPECT_EQ(adapt(plan, "x.toml", supervisor::Clock::kReal).error().kind,
               Obstacle::Kind::kRefused);

@@ -34,7 +34,7 @@ Anomaly anomaly_with(const std::vector<PropertyVerdict>& properties) {
     return anomaly_of(verdict_with(properties), verdict_with(properties), "").value();
 }
 
-TEST(ConfirmedAnomaly, needs_the_same_kind_and_the_same_promise) {
+TEST(ConfirmedAnomaly, needs_the_same_kind_and_the_same_guarantee) {
     const Anomaly anomaly = anomaly_with({kDuplicate});
     EXPECT_EQ(to_words(anomaly), "duplicate-write (delivery.at-most-once)");
     EXPECT_TRUE(shows(anomaly, verdict_with({kDuplicate, kNoRecovery})));
@@ -75,7 +75,7 @@ TEST(ConfirmedAnomaly, is_only_that_of_the_caveat_if_one_is_named) {
                 testing::HasSubstr("no guarantee because of late-end-txn"));
 }
 
-TEST(ConfirmedAnomaly, has_the_reason_if_it_is_not_promised) {
+TEST(ConfirmedAnomaly, has_the_reason_if_it_is_not_guaranteed) {
     EXPECT_EQ(anomaly_with({kDuplicate}).not_guaranteed, "");
     PropertyVerdict loss = violated_by("durability.acked-survives", "lost-write", Guaranteed::kNo);
     loss.reason = "all disks were wiped";

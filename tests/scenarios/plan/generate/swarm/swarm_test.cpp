@@ -245,7 +245,7 @@ TEST(Swarm, shortens_the_wait_of_followers_exactly_if_they_wait_for_more_bytes) 
     EXPECT_GT(shortened, 0);
 }
 
-TEST(Swarm, keeps_its_promises_with_a_broker_zero) {
+TEST(Swarm, keeps_its_guarantees_with_a_broker_zero) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Plan plan = draw_plan(seed, {.faults = sim::Duration::seconds(5),
                                            .zookeepers = seed % 2 == 0 ? 3 : 0,
@@ -337,7 +337,7 @@ std::string describe(std::uint64_t seed, const Plan& plan, const Outcome& outcom
     return text;
 }
 
-TEST(Swarm, the_unmodified_model_keeps_its_promises) {
+TEST(Swarm, the_unmodified_model_keeps_its_guarantees) {
     const std::uint64_t first = setting("ASSIZE_SEED", 1);
     const std::uint64_t count = setting("ASSIZE_SEEDS", kPlansToRun);
     const bool verbose = std::getenv("ASSIZE_SEEDS") != nullptr;

@@ -33,7 +33,7 @@ TEST(HuntJson, gives_the_same_result_again) {
     EXPECT_EQ(to_hunt_json(*read, "1f3c9aa"), text);
 }
 
-TEST(HuntJson, is_refused_with_the_name_of_the_file) {
+TEST(HuntJson, is_rejected_with_the_name_of_the_file) {
     for (const char* text : {"", "{}", "[1]", R"({"schema":2})", R"({"schema":1,"seed":"x"})"}) {
         const auto read = read_hunt_json(text, "there/hunt.json");
         ASSERT_FALSE(read) << text;

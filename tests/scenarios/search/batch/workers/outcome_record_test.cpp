@@ -33,7 +33,7 @@ TEST(OutcomeRecord, gives_the_same_outcome_again) {
     EXPECT_EQ(read->stats.wall_ns, 9);
 }
 
-TEST(OutcomeRecord, is_refused_if_it_was_cut_short) {
+TEST(OutcomeRecord, is_rejected_if_it_was_cut_short) {
     const std::string record = to_record(violated());
     for (std::size_t size = 0; size < record.size(); ++size) {
         EXPECT_FALSE(read_record(record.substr(0, size))) << size;

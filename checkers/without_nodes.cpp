@@ -35,7 +35,7 @@ bool may_be_hidden_rightly(const Scope& scope, const RunState& run) {
 /// A partition that has had a permitted unclean election.
 struct ReplacedLog {
     sim::EventId last_election{0};
-    /// The transactions that sent records to the partition before that election.
+    /// The transactions whose markers may have reached the partition before that election.
     std::set<std::int64_t> transactions;
 };
 
@@ -49,7 +49,11 @@ std::map<std::string, ReplacedLog> replaced_logs(const RunState& run) {
         const state::Send send = sends.at(ref);
         if (send.transaction == state::kNoNumber || send.partition == state::kNoNumber) return;
         ReplacedLog* log = sim::lookup(logs, run.ledger().partition_name(send.partition));
-        if (log && send.invoked < log->last_election) log->transactions.insert(send.transaction);
+        if (!log || log->last_election < send.invoked) return;
+        const state::Transaction& sent_in = run.ledger().transactions().all()[send.transaction];
+        const bool ended_at_new_leader =
+            sent_in.is_reported(sent_in.asked) && log->last_election < sent_in.end_began;
+        if (!ended_at_new_leader) log->transactions.insert(send.transaction);
     });
     return logs;
 }

@@ -71,6 +71,12 @@ TEST(Trace, the_hash_of_a_trace_is_the_same_on_every_machine) {
     EXPECT_EQ(trace.hash(), 4098945034231835206u);
 }
 
+TEST(Trace, a_wording_is_not_in_the_hash) {
+    RunningHash hash;
+    event_detail::add(hash, Wording{"$1 crash(es)"});
+    EXPECT_EQ(hash.value(), RunningHash().value());
+}
+
 TEST(Trace, every_part_of_an_event_is_in_the_hash) {
     const About plain{.changed = Changed::kYes};
     const Instant at = Instant::origin() + 1_ms;

@@ -369,6 +369,7 @@ TEST(MissedTombstoneOfMember, explains_conflicts_in_its_group_until_the_next_rem
     RemovedMemberTrial trial(25, "broker-3", "gone");
     EXPECT_EQ(trial.causes(), "tombstone-compacted-before-copy");
     EXPECT_EQ(trial.causes("other"), "");
+    EXPECT_EQ(trial.causes(""), "");  // The invariants of offsets name no group.
     trial.remove_at("broker-3");
     EXPECT_EQ(trial.causes(), "");
 }

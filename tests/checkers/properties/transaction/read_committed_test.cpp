@@ -285,6 +285,18 @@ TEST(ReadCommittedTest, an_unclean_election_puts_only_the_markers_of_its_partiti
     }
 }
 
+TEST(ReadCommittedTest, an_unclean_election_cannot_lose_a_later_marker) {
+    TransactionScript script(DisputedTransaction::setup());
+    script.begin(1);
+    script.put(0, 0);
+    show_unclean_election(script, 0);
+    script.end(false);
+    script.final_read(0, 2, {{0, 0}});
+    script.assign(kCommittedReader, 0);
+    script.read(kCommittedReader, {{0, 0}});
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated*");
+}
+
 TEST(ReadCommittedTest, an_unclean_election_explains_an_old_transaction_whose_record_it_lost) {
     for (const std::int32_t partition : {0, 1}) {
         TransactionScript script(DisputedTransaction::setup());

@@ -78,6 +78,14 @@ void add_all_probes(Command& command, bool& all_probes) {
         ->group(kHiddenOptions);
 }
 
+void add_time_limit(Command& command, const char* name, sim::Duration& limit, const char* meaning) {
+    const auto take = [&limit](const std::string& text) {
+        limit = format::read_duration(text).value_or(sim::Duration::zero());
+        return limit > sim::Duration::zero();
+    };
+    add_limit(command, name, "TIME", "a duration such as 60s or 5m", take, meaning);
+}
+
 void add_limits(Command& command, Limits& limits) {
     const auto take_memory = [&limits](const std::string& text) {
         limits.memory_bytes = format::read_bytes(text).value_or(0);
@@ -87,17 +95,13 @@ void add_limits(Command& command, Limits& limits) {
         limits.events = sim::parse_number<std::uint64_t>(text).value_or(0);
         return limits.events > 0;
     };
-    const auto take_wall = [&limits](const std::string& text) {
-        limits.wall = format::read_duration(text).value_or(sim::Duration::zero());
-        return limits.wall > sim::Duration::zero();
-    };
     add_limit(command, "--max-memory", "SIZE", "a size such as 500MB or 4GiB", take_memory,
               "Stop the run when it uses this much memory, such as 4GiB (default: half of the "
               "machine's memory)");
     add_limit(command, "--max-events", "N", "a positive number", take_events,
               "Stop the run after this many events (default: no limit)");
-    add_limit(command, "--max-wall", "TIME", "a duration such as 60s or 5m", take_wall,
-              "Stop the run after this much real time, such as 5m (default: no limit)");
+    add_time_limit(command, "--max-wall", limits.wall,
+                   "Stop the run after this much real time, such as 5m (default: no limit)");
 }
 
 void add_metrics(Command& command, MetricsOption& option) {

@@ -35,6 +35,9 @@ void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy);
 /// Adds --all-probes.
 void add_all_probes(Command& command, bool& all_probes);
 
+/// Adds an option that takes a positive duration.
+void add_time_limit(Command& command, const char* name, sim::Duration& limit, const char* meaning);
+
 /// Adds --max-memory, --max-events and --max-wall.
 void add_limits(Command& command, Limits& limits);
 

@@ -53,6 +53,7 @@ LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
       memory_name_("--max-memory " + format::bytes_to_text(limits.memory_bytes)),
       events_name_(fmt::format("--max-events {}", limits.events)),
       wall_name_("--max-wall " + format::to_text(limits.wall)),
+      cpu_name_("--max-cpu " + format::to_text(limits.cpu)),
       last_words_(fmt::format(" while simulated time stood still, so there is no result\n"
                               "Reproduce:  {}\n",
                               reproduce)),
@@ -93,6 +94,14 @@ std::optional<std::string> LimitGuard::reached() const {
 bool LimitGuard::is_at_limit() {
     const LimitGuard* const guard = active_limit_guard;
     return guard && guard->reached_ != nullptr;
+}
+
+bool LimitGuard::check_time(sim::Duration cpu_time) {
+    if (LimitGuard* const guard = active_limit_guard) {
+        guard->check_wall();
+        if (cpu_time >= guard->limits_.cpu) guard->reach(guard->cpu_name_);
+    }
+    return is_at_limit();
 }
 
 void LimitGuard::set_paused(bool is_paused) {

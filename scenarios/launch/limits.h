@@ -23,6 +23,8 @@ struct Limits {
     std::int64_t memory_bytes = default_memory_limit();
     std::uint64_t events = std::numeric_limits<std::uint64_t>::max();
     sim::Duration wall = sim::Duration::max();
+    /// The CPU time of a session in virtual time, including that of its application.
+    sim::Duration cpu = sim::Duration::seconds(600);
 };
 
 /// Enforces the limits of a run. The run calls step() regularly, and stops itself at a limit.
@@ -51,6 +53,9 @@ public:
 
     /// Returns true if a run is in progress, and has reached a limit.
     static bool is_at_limit();
+    /// Checks the limits of time while a supervised program runs, and returns is_at_limit(). The
+    /// supervisor's thread may call this function while the run's thread waits for it.
+    static bool check_time(sim::Duration cpu_time);
     /// Pauses or resumes the detection of stuck runs. Pause it while the thread does other work
     /// that is sure to finish, such as computing a verdict in the middle of a session.
     static void set_paused(bool is_paused);
@@ -69,6 +74,7 @@ private:
     const std::string memory_name_;
     const std::string events_name_;
     const std::string wall_name_;
+    const std::string cpu_name_;
     const std::string last_words_;
     const std::vector<std::string> half_written_;
     const os::Stopwatch stopwatch_;

@@ -55,6 +55,8 @@ void add_serve(Command& command) {
                  "Also run the simulated clients of the scenario, until the session ends");
     add_plan_options(command, options);
     add_limits(command, options.limits);
+    add_time_limit(command, "--max-cpu", options.limits.cpu,
+                   "With --virtual-time, stop after this much CPU time (default: 10m)");
 }
 
 }  // namespace assize::scenarios

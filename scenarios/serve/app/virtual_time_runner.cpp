@@ -9,6 +9,8 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "scenarios/console/interrupt.h"
+#include "scenarios/launch/limits.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/run/run_folder.h"
 #include "sim/native/supervisor/supervisor.h"
@@ -61,6 +63,10 @@ std::vector<std::string> environment_of_copy(std::uint8_t copy) {
     return entries;
 }
 
+bool is_session_ending(sim::Duration cpu_time) {
+    return LimitGuard::check_time(cpu_time) || InterruptGuard::is_interrupt_requested();
+}
+
 }  // namespace
 
 sim::Result<os::PrivateFolder, std::string> prepare_virtual_time() {
@@ -105,7 +111,9 @@ VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const os::PrivateFolder
                                           .call_log = log_.parent_path() / kCallsFile,
                                           .free_calls = kFreeCallsOfCommand,
                                           .separates_stacks = true,
-                                          .tracks_connections = true});
+                                          .tracks_connections = true,
+                                          .slows_spinning = true,
+                                          .wants_to_stop = is_session_ending});
         for (pollfd jobs{mailbox_.descriptor(), POLLIN, 0}; machine_; mailbox_.run_jobs())
             poll(&jobs, 1, -1);
     });
@@ -141,11 +149,13 @@ void VirtualTimeRunner::in_simulation(const std::function<void()>& action) {
 
 sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy) {
     std::error_code ignored;
+    const char* home = std::getenv("HOME");
     const supervisor::Sandbox sandbox{.command = setup_.words,
                                       .environment = environment_of_copy(copy),
                                       .mounts = {{"app", setup_.folder}, {"report", setup_.report}},
                                       .working_folder = std::filesystem::current_path(ignored),
-                                      .output = log_};
+                                      .output = log_,
+                                      .home_of_user = home ? home : "/"};
     Machine::Copy& started = machine_->copies[copy];
     started.result.reset();
     const auto body = [&started, &machine = *machine_, sandbox](sim::Fiber& fiber) {

@@ -5,6 +5,7 @@
 #include <sys/mman.h>
 
 #include <array>
+#include <cerrno>
 #include <span>
 #include <string>
 
@@ -80,9 +81,9 @@ sim::Duration read_clock(const sim::Fiber& fiber, int clock) {
     return since_boot + sim::Duration::seconds(1000);
 }
 
-bool install_clock_page(Tracee& tracee, sim::Random& random) {
+sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
     static const std::string kVdso = make_vdso();
-    if (tracee.step() != Stop::kStep) return false;
+    if (tracee.step() != Stop::kStep) return sim::Failure(ESRCH);
     // Make the program call mmap, with a temporary `syscall` instruction at its entry point.
     const Registers at_entry = tracee.registers();
     Registers map = at_entry;
@@ -93,13 +94,16 @@ bool install_clock_page(Tracee& tracee, sim::Random& random) {
     map.r10 = MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED;
     map.r9 = 0;
     const std::int64_t code = tracee.exchange_code(at_entry.rip, 0x050f);
+    if (const int error = tracee.take_error()) return sim::Failure(error);
     tracee.set_registers(map);
     int postponed = 0;  // A signal that was pending.
     for (int steps = 0; steps < 2;) {
         const Stop stop = tracee.step();
-        if (stop == Stop::kExit) return false;
+        if (stop == Stop::kExit) return sim::Failure(ESRCH);
         if (stop == Stop::kStep) ++steps;
         if (stop == Stop::kSignal) postponed = tracee.signal();
+        // The instruction itself fails, and would fail again.
+        if (postponed == SIGSEGV || postponed == SIGILL) return sim::Failure(EFAULT);
     }
     kill(tracee.id(), postponed);
     tracee.exchange_code(at_entry.rip, code);
@@ -115,7 +119,7 @@ bool install_clock_page(Tracee& tracee, sim::Random& random) {
             tracee.write(tracee.read<std::int64_t>(at + 8),
                          std::array{random.next(), random.next()});
     }
-    return true;
+    return {};
 }
 
 void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber) {

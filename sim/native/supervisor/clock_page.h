@@ -10,6 +10,7 @@
 #include "sim/fiber.h"
 #include "sim/native/supervisor/tracee.h"
 #include "sim/random.h"
+#include "sim/result.h"
 
 namespace assize::supervisor {
 
@@ -23,9 +24,10 @@ timespec to_timespec(sim::Duration time);
 sim::Duration read_clock(const sim::Fiber& fiber, int clock);
 
 /// Maps the clock page into a new program, and replaces its vDSO and the random bytes in its
-/// auxiliary vector. Returns false if the process was killed in the meantime.
+/// auxiliary vector.
+/// Fails: with Tracee::take_error(), or with ESRCH if the process was killed in the meantime.
 /// Requires: The last stop was Stop::kExec.
-bool install_clock_page(Tracee& tracee, sim::Random& random);
+sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random);
 
 /// Writes the current time to the clock page. It stands still until the next call. A thread that
 /// reads it very often makes a real system call, so a loop that watches the clock still ends.

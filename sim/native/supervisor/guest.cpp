@@ -16,7 +16,19 @@ void Guest::report(std::string_view what) const {
     supervisor.unsupported.insert(fmt::format("{} {}", name, what));
 }
 
+os::OwnedDescriptor GuestProcess::duplicate(std::int64_t descriptor) const {
+    return os::OwnedDescriptor(
+        static_cast<int>(syscall(SYS_pidfd_getfd, pidfd.get(), descriptor, 0)));
+}
+
+sim::Duration cpu_time_of(pid_t process) {
+    timespec used{};
+    if (clockid_t clock{}; clock_getcpuclockid(process, &clock) == 0) clock_gettime(clock, &used);
+    return sim::Duration::seconds(used.tv_sec) + sim::Duration::nanoseconds(used.tv_nsec);
+}
+
 GuestProcess& add_process(Guest& guest, pid_t id) {
+    guest.supervisor.running.insert(id);
     guest.processes.push_back(
         {id, os::OwnedDescriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)))});
     return guest.processes.back();
@@ -28,11 +40,8 @@ void end_process(Guest& guest, GuestProcess& process) {
     if (&process == &guest.processes.front()) {
         for (GuestProcess& other : guest.processes) end_process(guest, other);
     }
-    timespec used{};
-    if (clockid_t clock{}; clock_getcpuclockid(process.id, &clock) == 0)
-        clock_gettime(clock, &used);
-    guest.supervisor.cpu_time +=
-        sim::Duration::seconds(used.tv_sec) + sim::Duration::nanoseconds(used.tv_nsec);
+    guest.supervisor.cpu_time += cpu_time_of(process.id);
+    guest.supervisor.running.erase(process.id);
     syscall(SYS_pidfd_send_signal, process.pidfd.get(), SIGKILL, nullptr, 0);
     for (auto thread = process.threads.rbegin(); thread != process.threads.rend(); ++thread) {
         thread->tracee.reap();

@@ -4,10 +4,12 @@
 
 #include <sys/types.h>
 
+#include <csignal>
 #include <cstdint>
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,12 +38,32 @@ struct Thread {
     bool may_have_signal = false;
     /// The number of calls in a row that neither waited nor found anything to do.
     int idle_calls = 0;
+    /// The number of polls since the thread last waited, or transferred more than a wake-up.
+    int spins = 0;
 };
 
 struct FutexWaiter {
     Thread* thread;
     std::int64_t address;
     std::uint32_t expected;
+};
+
+/// A descriptor that the supervisor makes readable. See calls/timers.h.
+struct TaggedDescriptor {
+    std::int64_t tag;
+    int number;  // The number under which the process last had it.
+};
+
+/// A timer of setitimer(), timer_create() or timerfd_create(), in virtual time.
+struct GuestTimer {
+    GuestProcess* process;
+    int clock = CLOCK_MONOTONIC;
+    int signal = 0;  // The signal that it sends, or 0.
+    sigval value = {};
+    std::optional<TaggedDescriptor> descriptor = {};
+    std::optional<sim::MonotonicInstant> due = {};
+    sim::Duration interval = sim::Duration::zero();
+    std::uint64_t expirations = 0;  // Those that the last signal or the next read stands for.
 };
 
 struct GuestProcess {
@@ -53,8 +75,12 @@ struct GuestProcess {
     bool runs_program = false;
     bool has_called_exec = false;
     bool has_ended = false;
+    std::int64_t alarm = 0;  // The key of its interval timer in Guest::timers, or 0.
+    std::vector<TaggedDescriptor> signal_descriptors = {};
 
     std::ptrdiff_t living_threads() const;
+    /// Returns a duplicate of one of its descriptors, or -1 if that is not open.
+    os::OwnedDescriptor duplicate(std::int64_t descriptor) const;
 };
 
 struct Guest {
@@ -66,7 +92,7 @@ struct Guest {
 
     /// The processes in the order of their start. start_sandbox() creates the first one.
     std::list<GuestProcess> processes = {};
-    sim::Condition changed = {};  // Notified when a process calls exec or ends.
+    sim::Condition changed = {};  // Notified at an exec, the end of a process, or a new timer.
     int exit_status = 0;
     int threads_started = 0;
     std::uint16_t ports_chosen = 0;
@@ -78,10 +104,19 @@ struct Guest {
     sim::Duration called_at = sim::Duration::zero();
     /// The simulated files that belong to real files, by device and inode.
     std::map<std::pair<dev_t, ino_t>, std::shared_ptr<sim::File>> files = {};
+    /// The timers and the masks of signalfd(). A key is the id of a timer or the tag of a
+    /// descriptor.
+    std::map<std::int64_t, GuestTimer> timers = {};
+    std::map<std::int64_t, std::uint64_t> signal_masks = {};
+    std::int64_t last_key = 0;
+    std::int64_t stops = 0;
 
     /// Adds a sentence to Supervisor::unsupported. `what` continues the name of the program.
     void report(std::string_view what) const;
 };
+
+/// Returns the real CPU time of a process. The id 0 stands for this process.
+sim::Duration cpu_time_of(pid_t process);
 
 GuestProcess& add_process(Guest& guest, pid_t id);
 /// Kills the process unless it has ended, and waits for it. The first process takes all the others

@@ -24,6 +24,7 @@
 
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/native/os/subprocess.h"
+#include "sim/native/supervisor/linux_calls.h"
 #include "sim/native/supervisor/tracee.h"
 
 namespace assize::supervisor {
@@ -63,8 +64,9 @@ struct Launch {
         int opened = -1;
     };
     std::vector<Mount> mounts;
-    std::string user_map = fmt::format("0 {} 1", geteuid());
-    std::string group_map = fmt::format("0 {} 1", getegid());
+    std::string user_map;
+    std::string group_map;
+    std::string users;  // The content of /etc/passwd, or empty to keep the machine's file.
     std::vector<sock_filter> filter;
     std::vector<char*> arguments;
     std::vector<char*> environment;
@@ -80,16 +82,17 @@ struct Launch {
     }
 };
 
-std::vector<sock_filter> filter_for(std::span<const int> trapped) {
+std::vector<sock_filter> filter_of_calls() {
     std::vector<sock_filter> code{{BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, arch)},
                                   {BPF_JMP | BPF_JEQ, 1, 0, AUDIT_ARCH_X86_64},
                                   {BPF_RET, 0, 0, SECCOMP_RET_KILL_PROCESS},
                                   {BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)}};
-    for (const int number : trapped) {
+    for (const auto& [number, call] : linux_calls()) {
+        if (!call.is_harmless) continue;
         code.push_back({BPF_JMP | BPF_JEQ, 0, 1, static_cast<std::uint32_t>(number)});
-        code.push_back({BPF_RET, 0, 0, SECCOMP_RET_TRACE});
+        code.push_back({BPF_RET, 0, 0, SECCOMP_RET_ALLOW});
     }
-    code.push_back({BPF_RET, 0, 0, SECCOMP_RET_ALLOW});
+    code.push_back({BPF_RET, 0, 0, SECCOMP_RET_TRACE});
     return code;
 }
 
@@ -121,6 +124,12 @@ void mount_folders(Launch& launch) {
                          mount(source.data(), to, nullptr, MS_BIND | MS_REC, nullptr) == 0,
                      "mount the files of the program");
     }
+    constexpr const char* kUsers = "/srv/.passwd";
+    launch.check(
+        launch.users.empty() ||
+            (mknod(kUsers, S_IFREG | 0644, 0) == 0 && write_setting(kUsers, launch.users) &&
+             mount(kUsers, "/etc/passwd", nullptr, MS_BIND, nullptr) == 0),
+        "replace /etc/passwd in a namespace");
     launch.check(chdir(launch.working_folder) == 0, "enter the working folder of the program");
 }
 
@@ -204,8 +213,7 @@ pid_t start_child(Launch& launch, os::OwnedDescriptor& other_end) {
 
 }  // namespace
 
-sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
-                                              std::span<const int> trapped) {
+sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
     const auto failure = [](const char* action, const char* advice) {
         return sim::Failure(FailedStep{action, advice, errno}.in_words());
     };
@@ -216,8 +224,12 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
         return failure("open a socket", nullptr);
     os::OwnedDescriptor own_end(ends[0]), childs_end(ends[1]);
+    const auto& home = sandbox.home_of_user;
     Launch launch{.mounts = {},
-                  .filter = filter_for(trapped),
+                  .user_map = fmt::format("{} {} 1", home ? 1000 : 0, geteuid()),
+                  .group_map = fmt::format("{} {} 1", home ? 1000 : 0, getegid()),
+                  .users = home ? fmt::format("assize:x:1000:1000::{}:/bin/sh\n", *home) : "",
+                  .filter = filter_of_calls(),
                   .arguments = os::arguments_of(sandbox.command),
                   .environment = os::arguments_of(sandbox.environment),
                   .working_folder = sandbox.working_folder.c_str(),
@@ -238,7 +250,7 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
     constexpr long kOptions = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
                               PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACEEXIT |
                               PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL;
-    Tracee first(child, sim::Duration::max());
+    Tracee first(child);
     FailedStep failed{"trace a child process with ptrace", kAllowTracing, 0};
     if (ptrace(PTRACE_SEIZE, child, nullptr, kOptions) != 0 || write(own_end.get(), "", 1) != 1) {
         failed.error = errno;
@@ -254,15 +266,15 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
 
 std::optional<std::string> find_obstacle([[maybe_unused]] int skipped_process_ids) {
 #if defined(__x86_64__)
-    const auto started = start_sandbox(
-        {.command = {""}, .skipped_process_ids = skipped_process_ids}, std::array{SYS_sched_yield});
+    const auto started =
+        start_sandbox({.command = {""}, .skipped_process_ids = skipped_process_ids});
     if (!started) return started.error();
     const os::OwnedDescriptor process(static_cast<int>(syscall(SYS_pidfd_open, *started, 0)));
     const os::OwnedDescriptor copy(static_cast<int>(syscall(SYS_pidfd_getfd, process.get(), 0, 0)));
     const FailedStep failed{"use the descriptors of a child with pidfd_getfd", kAllowTracing,
                             errno};
     kill(*started, SIGKILL);
-    Tracee(*started, sim::Duration::max()).reap();
+    Tracee(*started).reap();
     return copy.get() < 0 ? std::optional(failed.in_words()) : std::nullopt;
 #else
     return "cannot supervise programs on a processor other than x86-64.";

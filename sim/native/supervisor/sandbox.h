@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <map>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -18,7 +17,7 @@ inline constexpr const char* kMountFolder = "/srv";
 
 /// A program and everything that it sees of the machine, apart from the machine's other files.
 ///
-/// The program runs as root of its own user namespace. Its process ids, host name, environment,
+/// The program runs in its own user namespace. Its process ids, host name, environment,
 /// resource limits and memory layout are the same on every start and for every user. It has no
 /// network interface except the loopback interface.
 struct Sandbox {
@@ -34,14 +33,17 @@ struct Sandbox {
     std::filesystem::path output = "/dev/null";
     /// The number of process ids that are skipped. The program's id is this number plus 2.
     int skipped_process_ids = 0;
+    /// If set, the program sees itself as the user "assize", with the id 1000 and this home folder.
+    /// Otherwise it sees itself as root. In both cases it has the real user's access to files.
+    std::optional<std::string> home_of_user = std::nullopt;
 };
 
 /// Starts the first process of the sandbox, and returns its id. The process is stopped, and this
-/// thread traces it and all its descendants. They stop at each system call in `trapped`. When it is
-/// resumed, the process starts the program, and later exits with the program's exit status. The
+/// thread traces it and all its descendants. They stop at each call that is not harmless. When it
+/// is resumed, the process starts the program, and later exits with the program's exit status. The
 /// kernel kills all of these processes if this thread ends, even by SIGKILL.
 /// Fails: A step of the setup fails. If a permission is missing, the message says how to grant it.
-sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox, std::span<const int> trapped);
+sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox);
 
 /// Returns the reason why programs cannot be supervised on this machine, and what to do about it.
 /// The text begins with "cannot". Returns std::nullopt if there is no such reason.

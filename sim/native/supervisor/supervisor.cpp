@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/host.h"
-#include "sim/native/supervisor/calls/call.h"
+#include "sim/native/supervisor/calls/timers.h"
 #include "sim/native/supervisor/thread_loop.h"
 #include "sim/scope_exit.h"
 #include "sim/simulation.h"
@@ -49,11 +49,18 @@ Supervisor::~Supervisor() {
     sched_setaffinity(0, sizeof processors_before_, &processors_before_);
 }
 
+bool Supervisor::is_asked_to_stop() const {
+    if (!options.wants_to_stop) return false;
+    sim::Duration used = cpu_time + cpu_time_of(0);
+    for (const pid_t process : running) used += cpu_time_of(process);
+    return options.wants_to_stop(used);
+}
+
 Program::Program(Supervisor& supervisor, Sandbox sandbox, std::string disk_folder)
     : supervisor_(supervisor), sandbox_(std::move(sandbox)), disk_folder_(std::move(disk_folder)) {}
 
 sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
-    const pid_t first = TRY(start_sandbox(sandbox_, trapped_calls()));
+    const pid_t first = TRY(start_sandbox(sandbox_));
     const sim::Random random = fiber.host()
                                    .simulation()
                                    .random("supervisor")
@@ -70,8 +77,8 @@ sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
     });
     sim::TaskGroup fibers(fiber);
     start_thread(guest, fibers, add_process(guest, first), first);
-    guest.changed.wait_until(fiber, sim::Deadline::never(),
-                             [&] { return guest.processes.front().has_ended; });
+    while (!guest.processes.front().has_ended)
+        guest.changed.wait(fiber, fire_timers(guest, fiber.now()));
     return guest.exit_status;
 }
 

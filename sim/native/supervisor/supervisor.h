@@ -3,6 +3,7 @@
 #include <sched.h>
 
 #include <filesystem>
+#include <functional>
 #include <set>
 #include <string>
 
@@ -39,6 +40,11 @@ struct SupervisorOptions {
     /// If true, the supervisor fills Supervisor::outside, keeps the programs from the machine's
     /// Unix domain sockets, and labels their connections for program_at().
     bool tracks_connections = false;
+    /// If true, a thread that only wakes itself and polls sleeps for growing times.
+    bool slows_spinning = false;
+    /// Called regularly with the CPU time of the programs and of this process. Returns true if the
+    /// caller wants to end the run. `patience` is then one second, so that the caller gets a turn.
+    std::function<bool(sim::Duration cpu_time)> wants_to_stop = {};
 };
 
 /// The state that the programs of one simulation share. While this object exists, the calling
@@ -61,6 +67,10 @@ public:
     /// False if real time has influenced the run. `unsupported` then has the reason.
     bool is_repeatable = true;
     sim::Duration cpu_time = sim::Duration::zero();  // Of the processes that have ended.
+    std::set<pid_t> running;                         // The processes of all programs.
+
+    /// Adds up the CPU time, and asks SupervisorOptions::wants_to_stop.
+    bool is_asked_to_stop() const;
 
 private:
     Watchdog watchdog_;

@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
 
 #include "sim/host.h"
 #include "sim/native/os/subprocess.h"
@@ -17,6 +18,7 @@ namespace assize::supervisor {
 namespace {
 
 constexpr std::int64_t kExitOfThread = 60;  // The number of the system call exit.
+constexpr int kStopsBetweenChecks = 4096;
 
 /// The fiber of one thread. The real thread runs only inside Tracee::resume(), so everything else
 /// in the simulation stands still meanwhile.
@@ -34,6 +36,8 @@ private:
     void on_exec();
     int on_signal();
     void on_sleep();
+    void on_busy();
+    void on_failed_access(int error);
     void on_exit();
 
     sim::Fiber& fiber_;
@@ -41,12 +45,18 @@ private:
     sim::TaskGroup& fibers_;
     Thread& thread_;
     Tracee& tracee_;
+    int stops_since_call_ = 0;
+    sim::Duration busy_step_ = sim::Duration::milliseconds(1);
 };
 
 void ThreadLoop::run() {
     spend_time();
     for (int signal = 0; tracee_.id() != 0;) {
+        if (++guest_.stops % kStopsBetweenChecks == 0) guest_.supervisor.is_asked_to_stop();
+        // Time must also pass for a thread that only takes signals or creates threads.
+        if (++stops_since_call_ % kStopsBetweenChecks == 0) on_busy();
         if (thread_.process.runs_program) update_clock_page(tracee_, fiber_);
+        if (const int error = tracee_.take_error()) return on_failed_access(error);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
             case Stop::kCall: on_call(); break;
             case Stop::kChild:
@@ -58,7 +68,7 @@ void ThreadLoop::run() {
             case Stop::kBusy:
                 guest_.supervisor.is_repeatable = false;
                 guest_.report("computed for so long without a system call that it was interrupted");
-                fiber_.sleep(sim::Duration::milliseconds(1));
+                on_busy();
                 break;
             case Stop::kStep:
             case Stop::kNew: break;
@@ -78,12 +88,17 @@ void ThreadLoop::spend_time() {
 
 void ThreadLoop::on_call() {
     Call call(fiber_, guest_, thread_);
-    const CallRow& row = row_of_call(call.number());
+    const CallRow row = row_of_call(call.number());
+    stops_since_call_ = 0;
+    busy_step_ = sim::Duration::milliseconds(1);
     spend_time();
     // Nothing else runs between the end of the handler and the real call. So if the handler has
     // found that the call will not block, that is still true.
     const CallResult response = row.handler(call);
-    if (response) call.set_result(*response);
+    const int error = tracee_.take_error();
+    if (error != 0 && error != EFAULT) return on_failed_access(error);
+    // If the kernel executes the call, it finds a bad address itself.
+    if (response) call.set_result(error != 0 ? -error : *response);
     // The arguments of a copy of the supervisor contain its randomized addresses.
     if (!thread_.process.runs_program) return;
     guest_.supervisor.calls.add(fiber_.host().simulation().now(), thread_.label, row.name, call[0],
@@ -92,10 +107,11 @@ void ThreadLoop::on_call() {
 
 void ThreadLoop::on_child(Stop stop) {
     const pid_t child = tracee_.message();
-    Tracee(child, sim::Duration::max()).await_stop();
+    Tracee(child).await_stop();
     const bool is_thread = tgkill(thread_.process.id, child, 0) == 0;
     GuestProcess& process = is_thread ? thread_.process : add_process(guest_, child);
     process.runs_program = thread_.process.runs_program;
+    process.signal_descriptors = thread_.process.signal_descriptors;
     start_thread(guest_, fibers_, process, child);
     if (stop != Stop::kVfork) return;
     guest_.changed.wait_until(fiber_, sim::Deadline::never(),
@@ -111,7 +127,35 @@ void ThreadLoop::on_exec() {
     }
     process.runs_program = process.has_called_exec = true;
     guest_.changed.notify_all();
-    if (!install_clock_page(tracee_, guest_.entropy)) on_exit();
+    std::erase_if(guest_.timers, [&](const auto& each) {
+        return each.second.process == &process && !each.second.descriptor &&
+               each.first != process.alarm;
+    });
+    const auto installed = install_clock_page(tracee_, guest_.entropy);
+    if (installed) return;
+    if (installed.error() == ESRCH) return on_exit();
+    on_failed_access(installed.error());
+}
+
+/// Lets more time pass at each call, so that a session can end although the thread never waits.
+void ThreadLoop::on_busy() {
+    fiber_.sleep(busy_step_);
+    busy_step_ = std::min(busy_step_ * 2, sim::Duration::seconds(10));
+}
+
+void ThreadLoop::on_failed_access(int error) {
+    std::error_code ignored;
+    const std::string program =
+        std::filesystem::read_symlink(tracee_.proc("exe"), ignored).filename();
+    if (error != ENOEXEC) {
+        guest_.report(fmt::format("was killed, because {} could not be traced: {}", program,
+                                  std::strerror(error)));
+    } else if (!program.starts_with("ld-")) {  // ldd tries each loader, and does without it.
+        guest_.report(
+            fmt::format("started the 32-bit program {}, which is not supported", program));
+    }
+    if (&thread_.process == &guest_.processes.front()) guest_.exit_status = 128 + SIGKILL;
+    end_process(guest_, thread_.process);
 }
 
 /// Returns the signal to deliver, or 0.
@@ -121,6 +165,9 @@ int ThreadLoop::on_signal() {
         fiber_.sleep(sim::Duration::microseconds(1));
         return 0;
     }
+    // The signal may come from a jump to a bad address, whose instruction could not be read.
+    if (const int error = tracee_.take_error(); error != 0 && error != EFAULT)
+        on_failed_access(error);
     const int signal = tracee_.signal();
     if (signal < SIGSTOP || signal > SIGTTOU) return signal;
     guest_.report(fmt::format("got SIG{}, which was ignored", sigabbrev_np(signal)));
@@ -129,7 +176,8 @@ int ThreadLoop::on_signal() {
 
 void ThreadLoop::on_sleep() {
     Call call(fiber_, guest_, thread_);
-    guest_.report(fmt::format("waited in system call {}, which is not supported", call.number()));
+    guest_.report(fmt::format("waited in the system call {}, which is not supported",
+                              row_of_call(call.number()).name));
     call.set_result(-ENOSYS);
     spend_time();
 }
@@ -152,7 +200,13 @@ void ThreadLoop::on_exit() {
 
 void start_thread(Guest& guest, sim::TaskGroup& fibers, GuestProcess& process, pid_t id) {
     const std::string number = fmt::format("{}/{}", guest.name, ++guest.threads_started);
-    process.threads.emplace_back(Tracee(id, guest.supervisor.options.patience), process, number);
+    const auto is_too_long = [&all = guest.supervisor](sim::Duration used) {
+        const sim::Duration patience =
+            all.is_asked_to_stop() ? sim::Duration::seconds(1) : all.options.patience;
+        // Patience only serves to keep a run repeatable.
+        return used > (all.is_repeatable ? patience : sim::Duration::zero());
+    };
+    process.threads.emplace_back(Tracee(id, is_too_long), process, number);
     fibers.spawn([&guest, &fibers, &thread = process.threads.back()](sim::Fiber& fiber) {
         ThreadLoop(fiber, guest, fibers, thread).run();
     });

@@ -53,13 +53,18 @@ Watchdog::~Watchdog() {
     mask_watchdog(SIG_UNBLOCK);
 }
 
+bool Tracee::check(long result) const {
+    if (result < 0 && errno != ESRCH && error_ == 0) error_ = errno;
+    return result >= 0;
+}
+
 Stop Tracee::resume(int signal) {
-    ptrace(PTRACE_CONT, id_, nullptr, long{signal});
+    check(ptrace(PTRACE_CONT, id_, nullptr, long{signal}));
     return await_stop();
 }
 
 Stop Tracee::step() {
-    ptrace(PTRACE_SYSCALL, id_, nullptr, nullptr);
+    check(ptrace(PTRACE_SYSCALL, id_, nullptr, nullptr));
     return await_stop();
 }
 
@@ -76,7 +81,7 @@ Stop Tracee::await_stop() {
         mask_watchdog(SIG_BLOCK);
         if (stopped == id_) return stop_of(status);
         if (stopped > 0) {
-            ptrace(PTRACE_CONT, stopped, nullptr, nullptr);
+            check(ptrace(PTRACE_CONT, stopped, nullptr, nullptr));
             continue;
         }
         const std::string state =
@@ -86,9 +91,10 @@ Stop Tracee::await_stop() {
             std::atoll(os::read_whole_file(proc("schedstat")).value_or("").c_str());
         const bool is_asleep = state.starts_with('S') && cpu_ns_at_first;
         if (!cpu_ns_at_first) cpu_ns_at_first = cpu_ns;
-        if (!is_asleep && cpu_ns - *cpu_ns_at_first <= patience_.nanoseconds()) continue;
+        const auto used = sim::Duration::nanoseconds(cpu_ns - *cpu_ns_at_first);
+        if (!is_asleep && !(is_too_long_ && is_too_long_(used))) continue;
         interruption_ = is_asleep ? Stop::kAsleep : Stop::kBusy;
-        ptrace(PTRACE_INTERRUPT, id_, nullptr, nullptr);
+        check(ptrace(PTRACE_INTERRUPT, id_, nullptr, nullptr));
     }
     message_ = SIGKILL;  // Something outside the supervisor has killed the process.
     return Stop::kExit;
@@ -104,7 +110,7 @@ Stop Tracee::stop_of(int status) {
     if (event == PTRACE_EVENT_SECCOMP) return Stop::kCall;
     if (event == 0) return signal_ == (SIGTRAP | 0x80) ? Stop::kStep : Stop::kSignal;
     unsigned long message = 0;
-    ptrace(PTRACE_GETEVENTMSG, id_, nullptr, &message);
+    check(ptrace(PTRACE_GETEVENTMSG, id_, nullptr, &message));
     message_ = static_cast<int>(message);
     switch (event) {
         case PTRACE_EVENT_STOP: return std::exchange(interruption_, Stop::kNew);
@@ -117,7 +123,7 @@ Stop Tracee::stop_of(int status) {
 
 void Tracee::reap() {
     while (id_ != 0) {
-        ptrace(PTRACE_CONT, id_, nullptr, nullptr);
+        check(ptrace(PTRACE_CONT, id_, nullptr, nullptr));
         int status = 0;
         if (waitpid(id_, &status, __WALL) < 0 ? errno != EINTR : !WIFSTOPPED(status)) id_ = 0;
     }
@@ -126,19 +132,20 @@ void Tracee::reap() {
 Registers Tracee::registers() const {
     Registers registers{};
     iovec all{&registers, sizeof registers};
-    ptrace(PTRACE_GETREGSET, id_, long{NT_PRSTATUS}, &all);
+    check(ptrace(PTRACE_GETREGSET, id_, long{NT_PRSTATUS}, &all));
+    if (all.iov_len != sizeof registers) error_ = ENOEXEC;
     return registers;
 }
 
 void Tracee::set_registers(const Registers& registers) const {
     iovec all{const_cast<Registers*>(&registers), sizeof registers};
-    ptrace(PTRACE_SETREGSET, id_, long{NT_PRSTATUS}, &all);
+    check(ptrace(PTRACE_SETREGSET, id_, long{NT_PRSTATUS}, &all));
 }
 
 void Tracee::copy_from(std::int64_t address, void* to, std::size_t size) const {
     const iovec own{to, size};
     const iovec other{reinterpret_cast<void*>(address), size};
-    process_vm_readv(id_, &own, 1, &other, 1, 0);
+    if (address != 0) check(process_vm_readv(id_, &own, 1, &other, 1, 0));
 }
 
 std::string Tracee::read_bytes(std::int64_t address, std::size_t size) const {
@@ -154,12 +161,14 @@ std::string Tracee::read_text(std::int64_t address) const {
 void Tracee::write_bytes(std::int64_t address, std::string_view bytes) const {
     const iovec own{const_cast<char*>(bytes.data()), bytes.size()};
     const iovec other{reinterpret_cast<void*>(address), bytes.size()};
-    process_vm_writev(id_, &own, 1, &other, 1, 0);
+    if (address == 0) return;
+    const ssize_t size = process_vm_writev(id_, &own, 1, &other, 1, 0);
+    if (check(size) && size != std::ssize(bytes)) error_ = EFAULT;
 }
 
 std::int64_t Tracee::exchange_code(std::int64_t address, std::int64_t code) const {
-    const std::int64_t old = ptrace(PTRACE_PEEKTEXT, id_, address, nullptr);
-    ptrace(PTRACE_POKETEXT, id_, address, code);
+    const auto old = read<std::int64_t>(address);
+    check(ptrace(PTRACE_POKETEXT, id_, address, code));
     return old;
 }
 

@@ -6,8 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <ctime>
+#include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "sim/time.h"
 
@@ -51,8 +53,11 @@ private:
 /// class. After reap(), no function has an effect.
 class Tracee {
 public:
-    /// `patience` is the CPU time after which a running thread is stopped with Stop::kBusy.
-    Tracee(pid_t id, sim::Duration patience) : id_(id), patience_(patience) {}
+    /// Gets the CPU time since the thread's last stop. Returns true to stop it with Stop::kBusy.
+    using IsTooLong = std::function<bool(sim::Duration)>;
+
+    explicit Tracee(pid_t id, IsTooLong is_too_long = {})
+        : id_(id), is_too_long_(std::move(is_too_long)) {}
 
     /// Returns the id in the PID namespace of the supervisor, or 0 after reap().
     pid_t id() const { return id_; }
@@ -74,10 +79,16 @@ public:
     /// Returns the value that belongs to the last stop. An exit status is in the form of wait(2).
     int message() const { return message_; }
 
+    /// Returns and forgets the errno of the first access to the thread that has failed, or 0. It is
+    /// EFAULT for a bad address, and ENOEXEC for a 32-bit program. An access to a thread that has
+    /// been killed is no failure, because its next stop is Stop::kExit.
+    int take_error() { return std::exchange(error_, 0); }
+
     Registers registers() const;
     void set_registers(const Registers& registers) const;
 
-    /// These functions access the thread's memory. Bytes that cannot be read are zero.
+    /// These functions access the thread's memory. Bytes that cannot be read are zero. A null
+    /// address, and a read that only ends outside the memory, are no failures.
     std::string read_bytes(std::int64_t address, std::size_t size) const;
     std::string read_text(std::int64_t address) const;
     void write_bytes(std::int64_t address, std::string_view bytes) const;
@@ -100,11 +111,14 @@ public:
     std::string proc(std::string_view entry) const;
 
 private:
+    /// Records errno for take_error() if `result` is negative. Returns true otherwise.
+    bool check(long result) const;
     void copy_from(std::int64_t address, void* to, std::size_t size) const;
     Stop stop_of(int status);
 
     pid_t id_;
-    sim::Duration patience_;
+    IsTooLong is_too_long_;
+    mutable int error_ = 0;
     int signal_ = 0;
     int message_ = 0;
     bool expects_exec_ = false;

@@ -147,17 +147,27 @@ os.execv(sys.executable, [sys.executable, "-c", {ASYNC_CLIENT!r}])
         database.bind(str(self.folder / "db"))
         database.listen()
         verdict, _ = self.python(2, f"""
-import contextlib, signal, socket
+import contextlib, ctypes, socket
 for address in ("10.1.2.3", 5432), ("127.0.0.1", 6379), ("db.example.com", 80):
     with contextlib.suppress(OSError):
         socket.create_connection(address)
 assert socket.socket(socket.AF_UNIX).connect_ex({database.getsockname()!r}) != 0
-signal.alarm(5)
+ctypes.CDLL(None).syscall(159, 0)
 """ + ASYNC_CLIENT)
         text = json.dumps(verdict)
         for name in "10.1.2.3:5432", "127.0.0.1:6379", "db.example.com", self.folder / "db":
             self.assertIn(f"reach {name}, which is outside the supervisor{ADVICE}", text)
-        self.assertIn(f"system call alarm, which is not supported{ADVICE}", text)
+        self.assertIn(f"system call adjtimex, which is not supported{ADVICE}", text)
+
+    def test_the_application_is_an_ordinary_user_and_can_run_ldd(self):
+        _, output = self.python(0, "import os; os.system('id -u; id -un; ldd /bin/sh')"
+                                + ASYNC_CLIENT)
+        self.assertRegex(output, r"(?s)^1000\nassize\n.*libc.so")
+
+    def test_a_program_that_never_waits_is_stopped_at_the_cpu_limit(self):
+        program = "import signal; signal.signal(15, signal.SIG_IGN)\nwhile True: pass"
+        verdict, _ = self.python(2, ASYNC_CLIENT.replace("300", "0") + program, "--max-cpu", "1s")
+        self.assertIn("--max-cpu 1s", json.dumps(verdict["notes"]))
 
     def test_what_cannot_work_is_rejected(self):
         for code, words, *arguments in [

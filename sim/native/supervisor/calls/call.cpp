@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 
 #include <algorithm>
 #include <array>
@@ -13,6 +12,8 @@
 #include <map>
 
 #include "sim/native/os/input_file.h"
+#include "sim/native/supervisor/calls/timers.h"
+#include "sim/native/supervisor/linux_calls.h"
 
 namespace assize::supervisor {
 
@@ -25,11 +26,19 @@ constexpr std::array kArgumentRegisters{&Registers::rdi, &Registers::rsi, &Regis
 /// second would cost tens of thousands of calls.
 constexpr sim::Duration kLongestNap = sim::Duration::microseconds(500);
 
+/// A thread may poll this often without any transfer before it counts as spinning.
+constexpr int kFreeSpins = 100;
+constexpr sim::Duration kLongestSpinStep = sim::Duration::milliseconds(10);
+
+std::uint64_t signals_in(const std::string& status, std::string_view field) {
+    return std::strtoull(status_field(status, field).c_str(), nullptr, 16);
+}
+
 const std::map<std::int64_t, CallRow>& call_table() {
     static const auto kTable = [] {
         std::map<std::int64_t, CallRow> table;
         for (const auto rows : {waiting_calls, process_calls, machine_calls, socket_calls,
-                                file_calls, transfer_calls}) {
+                                file_calls, transfer_calls, timer_calls, signal_calls}) {
             for (const CallRow& row : rows()) table.emplace(row.number, row);
         }
         return table;
@@ -51,17 +60,24 @@ std::int64_t Call::operator[](std::size_t index) const {
 }
 
 os::OwnedDescriptor Call::duplicate(std::int64_t descriptor) const {
-    return os::OwnedDescriptor(
-        static_cast<int>(syscall(SYS_pidfd_getfd, thread.process.pidfd.get(), descriptor, 0)));
+    return thread.process.duplicate(descriptor);
 }
 
 std::int64_t Call::execute(std::initializer_list<Change> changes) {
+    return execute_as(number(), changes);
+}
+
+std::int64_t Call::execute_as(std::int64_t other, std::initializer_list<Change> changes) {
     if (memory.id() == 0) return -EINTR;  // The thread has ended while it waited.
     Registers changed = registers_;
     for (const Change& change : changes) changed.*kArgumentRegisters[change.index] = change.value;
-    if (changes.size() > 0) memory.set_registers(changed);
+    changed.orig_rax = other;
+    if (changes.size() > 0 || other != number()) memory.set_registers(changed);
     was_executed_ = true;
-    if (memory.step() == Stop::kStep) return memory.registers().rax;
+    const Stop stop = memory.step();
+    if (stop == Stop::kStep) return memory.registers().rax;
+    if (stop != Stop::kExit)
+        guest.report(fmt::format("was killed, because {} did not return", row_of_call(other).name));
     end_process(guest, thread.process);
     return -EINTR;
 }
@@ -78,14 +94,17 @@ void Call::set_result(std::int64_t result) {
     memory.set_registers(changed);
 }
 
+std::uint64_t Call::pending_signals() const {
+    const std::string status = os::read_whole_file(memory.proc("status")).value_or("");
+    return signals_in(status, "SigPnd") | signals_in(status, "ShdPnd");
+}
+
 // A stopped thread takes no signal, so the supervisor has to look for pending ones.
 bool Call::has_signal(std::int64_t mask) {
     if (memory.id() == 0) return true;
     if (!thread.may_have_signal && mask == 0) return false;
     const std::string status = os::read_whole_file(memory.proc("status")).value_or("");
-    const auto set = [&](std::string_view name) {
-        return std::strtoull(status_field(status, name).c_str(), nullptr, 16);
-    };
+    const auto set = [&](std::string_view name) { return signals_in(status, name); };
     constexpr unsigned long long kIgnoredByDefault =
         1 << (SIGCHLD - 1) | 1 << (SIGURG - 1) | 1 << (SIGWINCH - 1) | 1 << (SIGCONT - 1);
     const auto blocked = mask != 0 ? memory.read<unsigned long long>(mask) : set("SigBlk");
@@ -109,10 +128,15 @@ Waited Call::wait(sim::Deadline deadline, const std::function<bool()>& is_ready,
         }
         if (has_signal(mask)) return Waited::kInterrupted;
         if (is_over) return Waited::kTimedOut;
+        thread.spins = 0;
     }
 }
 
 Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::int64_t mask) {
+    if (guest.supervisor.options.slows_spinning && ++thread.spins > kFreeSpins) {
+        const auto step = sim::Duration::microseconds(50) * (thread.spins - kFreeSpins);
+        fiber.sleep(std::min(step, kLongestSpinStep));
+    }
     std::erase_if(descriptors, [](const pollfd& each) { return each.fd < 0; });
     std::vector<os::OwnedDescriptor> copies;
     for (pollfd& each : descriptors) {
@@ -121,6 +145,7 @@ Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::
     }
     std::deque<EventLoop::Watch> watches;
     const auto is_ready = [&] {
+        update_signal_descriptors(*this);
         if (poll(descriptors.data(), descriptors.size(), 0) > 0) return true;
         while (watches.size() < copies.size())
             watches.emplace_back(guest.supervisor.loop, copies[watches.size()].get(),
@@ -143,16 +168,15 @@ bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
     return wait(deadline, {{as_int(0), events, 0}}) != Waited::kTimedOut;
 }
 
-std::vector<int> trapped_calls() {
-    std::vector<int> numbers;
-    for (const auto& [number, row] : call_table()) numbers.push_back(row.number);
-    return numbers;
+CallRow row_of_call(std::int64_t number) {
+    if (const CallRow* row = sim::lookup(call_table(), number)) return *row;
+    const LinuxCall* known = sim::lookup(linux_calls(), number);
+    return {static_cast<int>(number), known ? known->name : "unknown",
+            known ? reject_call : pretend_missing};
 }
 
-const CallRow& row_of_call(std::int64_t number) {
-    static constexpr CallRow kOther{-1, "unknown", reject_call};
-    const auto found = call_table().find(number);
-    return found == call_table().end() ? kOther : found->second;
+CallResult pretend_missing(Call&) {
+    return -ENOSYS;
 }
 
 CallResult reject_call(Call& call) {

@@ -40,7 +40,9 @@ public:
     /// Lets the kernel execute the call now, with some arguments changed, and returns the result.
     /// Requires: The call does not block, and the handler then returns a result or repeat().
     std::int64_t execute(std::initializer_list<Change> changes = {});
-    /// Returns the answer that makes the thread issue the same call again.
+    /// Like execute(), but executes the system call `other` instead.
+    std::int64_t execute_as(std::int64_t other, std::initializer_list<Change> changes);
+    /// Returns the result that makes the thread issue the same call again.
     /// Requires: execute() was called.
     CallResult repeat();
     void set_result(std::int64_t result);
@@ -55,6 +57,9 @@ public:
     /// is its duplicate. Returns false if the socket's own timeout has ended first.
     bool await_descriptor(const os::OwnedDescriptor& copy, short events);
 
+    /// Returns the signals that are pending for the thread, in the form of a signal mask.
+    std::uint64_t pending_signals() const;
+
     sim::Fiber& fiber;
     Guest& guest;
     Thread& thread;
@@ -68,7 +73,7 @@ private:
     bool was_executed_ = false;
 };
 
-/// A system call that the supervisor traps. All other calls go directly to the kernel.
+/// A system call that the supervisor handles. See linux_calls.h for the others.
 struct CallRow {
     int number;  // On x86-64.
     std::string_view name;
@@ -82,11 +87,14 @@ std::vector<CallRow> machine_calls();
 std::vector<CallRow> socket_calls();
 std::vector<CallRow> file_calls();
 std::vector<CallRow> transfer_calls();
+std::vector<CallRow> timer_calls();
+std::vector<CallRow> signal_calls();
 
-std::vector<int> trapped_calls();
-/// Returns the row of a trapped call. Any other number has a row that rejects the call.
-const CallRow& row_of_call(std::int64_t number);
+/// Returns the row of a call. A call without a handler gets one that makes it fail.
+CallRow row_of_call(std::int64_t number);
 
+/// Makes a call fail with ENOSYS. Programs probe for such a call, and do without it.
+CallResult pretend_missing(Call& call);
 /// Reports the call by name, and makes it fail with ENOSYS.
 CallResult reject_call(Call& call);
 /// Returns true if Call::written is a DNS query on this socket, and adds its host name to

@@ -220,6 +220,10 @@ CallResult reject_on_disk(Call& call, bool is_on_disk) {
     return is_on_disk ? reject_call(call) : kExecute;
 }
 
+CallResult sync_everything(Call& call) {
+    return reject_on_disk(call, !call.guest.disk_folder.empty()).value_or(0);
+}
+
 }  // namespace
 
 std::vector<CallRow> file_calls() {
@@ -250,7 +254,8 @@ std::vector<CallRow> file_calls() {
         {266, "symlinkat", [](C c) { return reject_on_disk(c, path_at(c, 2).has_value()); }},
         {316, "renameat2", [](C c) { return reject_on_disk(c, path_at(c, 1) || path_at(c, 3)); }},
         {285, "fallocate", [](C c) { return reject_on_disk(c, !!OpenFile(c, c[0]).simulated); }},
-        {437, "openat2", reject_call},
+        {162, "sync", sync_everything},
+        {306, "syncfs", sync_everything},
     };
 }
 

@@ -62,11 +62,6 @@ CallResult give_processor(Call& call) {
     return give(call, 1, 0);
 }
 
-/// Programs probe for these calls, and do without them.
-CallResult pretend_missing(Call&) {
-    return -ENOSYS;
-}
-
 }  // namespace
 
 CallResult give_random_bytes(Call& call, std::int64_t address, std::int64_t size) {
@@ -91,6 +86,7 @@ std::vector<CallRow> machine_calls() {
         {309, "getcpu", give_processor},
         {334, "rseq", pretend_missing},
         {425, "io_uring_setup", pretend_missing},
+        {250, "keyctl", pretend_missing},
         {326, "copy_file_range", pretend_missing},
     };
 }

@@ -74,6 +74,8 @@ std::vector<CallRow> process_calls() {
         {62, "kill", [](Call& call) { return send_signal(call, 1); }},
         {200, "tkill", [](Call& call) { return send_signal(call, 1); }},
         {234, "tgkill", [](Call& call) { return send_signal(call, 2); }},
+        {129, "rt_sigqueueinfo", [](Call& call) { return send_signal(call, 1); }},
+        {297, "rt_tgsigqueueinfo", [](Call& call) { return send_signal(call, 2); }},
         {424, "pidfd_send_signal", [](Call& call) { return send_signal(call, 1); }},
         {59, "execve", start_other_program},
         {322, "execveat", start_other_program},

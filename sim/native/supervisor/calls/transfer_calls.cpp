@@ -1,6 +1,7 @@
 // The system calls that read from or write to a descriptor.
 
 #include <fcntl.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/sysmacros.h>
 #include <sys/uio.h>
@@ -10,6 +11,7 @@
 #include <climits>
 
 #include "sim/native/supervisor/calls/mirrored_file.h"
+#include "sim/native/supervisor/calls/timers.h"
 
 namespace assize::supervisor {
 
@@ -20,6 +22,9 @@ struct Buffer {
     std::int64_t address;
     std::int64_t size;
 };
+
+/// A thread wakes another one with a byte in a pipe, or with the eight bytes of an eventfd.
+constexpr int kBytesOfWakeUp = 8;
 
 struct Transfer {
     std::vector<Buffer> buffers;
@@ -71,6 +76,12 @@ CallResult read_from(Call& call, const Transfer& transfer) {
     const bool is_random = device == makedev(1, 8) || device == makedev(1, 9);
     if (is_random && !transfer.buffers.empty())
         return give_random_bytes(call, transfer.buffers[0].address, transfer.buffers[0].size);
+    if (const auto mask = signal_mask_of(call, file.copy); mask && !transfer.buffers.empty())
+        return read_signal(call, *mask, transfer.buffers[0].address, transfer.buffers[0].size);
+    if (int available = 0; call.thread.spins > 0 &&
+                           ioctl(file.copy.get(), FIONREAD, &available) == 0 &&
+                           available > kBytesOfWakeUp)
+        call.thread.spins = 0;
     if (can_block(file, transfer))
         return call.await_descriptor(file.copy, POLLIN) ? kExecute : -EAGAIN;
     std::int64_t size = 0;
@@ -94,6 +105,7 @@ CallResult write_to(Call& call, const Transfer& transfer) {
     for (const Buffer& each : transfer.buffers)
         call.written += call.memory.read_bytes(each.address, static_cast<std::size_t>(each.size));
     const OpenFile file(call, call[0]);
+    if (std::ssize(call.written) > kBytesOfWakeUp) call.thread.spins = 0;
     if (S_ISSOCK(file.status.st_mode) && note_name_query(call, file.copy)) return -ECONNREFUSED;
     if (can_block(file, transfer)) return write_to_stream(call, file);
     if (!file.simulated) return kExecute;
@@ -137,9 +149,6 @@ std::vector<CallRow> transfer_calls() {
         {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3]}); }},
         {46, "sendmsg", [](C c) { return write_to(c, {buffers_of_message(c), -1, c[2]}); }},
         {40, "sendfile", send_file},
-        {275, "splice", reject_call},
-        {327, "preadv2", reject_call},
-        {328, "pwritev2", reject_call},
     };
 }
 

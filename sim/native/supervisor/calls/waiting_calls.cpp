@@ -1,6 +1,7 @@
 // The system calls that wait for a time, a futex, or several descriptors.
 
 #include <linux/futex.h>
+#include <sys/file.h>
 #include <sys/select.h>
 
 #include <algorithm>
@@ -144,6 +145,26 @@ CallResult wait_for_signal(Call& call, std::int64_t mask) {
     return kExecute;
 }
 
+CallResult take_signal(Call& call) {
+    const auto wanted = call.memory.read<std::uint64_t>(call[0]);
+    const Waited waited = call.wait(deadline_at(call, call[2]),
+                                    [&] { return (call.pending_signals() & wanted) != 0; });
+    return waited == Waited::kReady ? kExecute : waited == Waited::kTimedOut ? -EAGAIN : -EINTR;
+}
+
+/// Departs: A thread that waits gets the lock up to 10 ms late, because close() can release a lock
+/// without a stop.
+CallResult lock_file(Call& call) {
+    const os::OwnedDescriptor file = call.duplicate(call[0]);
+    while (flock(file.get(), call.as_int(1) | LOCK_NB) != 0) {
+        if (errno != EWOULDBLOCK || (call[1] & LOCK_NB) != 0) return -errno;
+        // After a signal, the real call does not block either.
+        if (sleep_until(call, call.fiber.after(sim::Duration::milliseconds(10))) != 0)
+            return kExecute;
+    }
+    return 0;
+}
+
 }  // namespace
 
 std::vector<CallRow> waiting_calls() {
@@ -163,12 +184,8 @@ std::vector<CallRow> waiting_calls() {
         {270, "pselect6", [](C c) { return wait_in_select(c, 1, c.memory.read<long>(c[5])); }},
         {34, "pause", [](C c) { return wait_for_signal(c, 0); }},
         {130, "rt_sigsuspend", [](C c) { return wait_for_signal(c, c[0]); }},
-        // These calls would wait in real time.
-        {37, "alarm", reject_call}, {38, "setitimer", reject_call},
-        {222, "timer_create", reject_call}, {283, "timerfd_create", reject_call},
-        {128, "rt_sigtimedwait", reject_call}, {449, "futex_waitv", reject_call},
-        {65, "semop", reject_call}, {220, "semtimedop", reject_call},
-        {240, "mq_open", reject_call}, {206, "io_setup", reject_call},
+        {128, "rt_sigtimedwait", take_signal},
+        {73, "flock", lock_file},
     };
     // clang-format on
 }

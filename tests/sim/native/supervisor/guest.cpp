@@ -1,10 +1,8 @@
 // The C++ programs that supervisor_test.cpp runs. The first argument chooses one.
 
-#include <fcntl.h>
-#include <sys/file.h>
-
 #include <atomic>
 #include <chrono>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <mutex>
@@ -53,7 +51,8 @@ int main(int, char** arguments) {
     if (name == "watch_clock") watch_clock();
     if (name == "spin") spin();
     if (name == "abort") std::jthread(std::abort).join();
-    if (name == "deadlock") {
-        for (int i = 0; i < 2; ++i) flock(open("/srv", O_RDONLY), LOCK_EX);
+    if (name == "takes_signals") {
+        std::signal(SIGILL, [](int) {});
+        __builtin_trap();
     }
 }

@@ -2,16 +2,26 @@
 
 import asyncio
 import ctypes
+import errno
+import fcntl
 import mmap
 import os
 import random
 import select
 import signal
 import socket
+import struct
 import subprocess
 import sys
 import threading
 import time
+
+LIBC = ctypes.CDLL(None, use_errno=True)
+START = time.monotonic()
+
+
+def say(*words):
+    print(round(time.monotonic() - START), *words, flush=True)
 
 
 def waits():
@@ -117,8 +127,81 @@ def kills_child():
         print(child.wait())
 
 
-def sets_timer():
-    print(ctypes.CDLL(None).timerfd_create(1, 0))
+def uses_alarms():
+    signal.signal(signal.SIGALRM, lambda *_: say("alarm"))
+    signal.alarm(100)
+    say(signal.alarm(10), "left")
+    signal.pause()
+    signal.setitimer(signal.ITIMER_REAL, 5, 20)
+    time.sleep(30)
+    say(round(signal.setitimer(signal.ITIMER_REAL, 0)[0]), "left")
+    say(subprocess.run(["timeout", "60", "sleep", "3600"], check=False).returncode)
+
+
+def uses_timerfd():
+    first = LIBC.timerfd_create(time.CLOCK_REALTIME, 0)
+    LIBC.timerfd_settime(first, 1, struct.pack("4q", 10, 0, int(time.time()) + 60, 0), None)
+    timer = os.dup(first)
+    os.close(first)
+    for pause in 0, 35:
+        time.sleep(pause)
+        say(*struct.unpack("q", os.read(timer, 8)))
+    poller = select.epoll()
+    poller.register(timer, select.EPOLLIN)
+    say(len(poller.poll(100)), "ready")
+    os.close(timer)
+    say(len(poller.poll(100)), "ready")
+
+
+def uses_signalfd():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGURG])
+    signals = LIBC.signalfd(-1, struct.pack("q120x", 1 << signal.SIGURG - 1), 0)
+    child = subprocess.Popen("for i in 1 2 3; do sleep 10; kill -URG $PPID; done", shell=True)
+    poller = select.epoll()
+    poller.register(signals, select.EPOLLIN)
+    say(len(poller.poll(100)), "ready")
+    for _ in range(2):
+        number, sender = struct.unpack_from("i8xi", os.read(signals, 128))
+        say(signal.Signals(number).name, sender == child.pid, poller.poll(0))
+    say(signal.sigtimedwait([signal.SIGURG], 5))
+    say(signal.sigwait([signal.SIGURG]).name)
+
+
+def waits_for_lock():
+    holder = os.open("/srv", os.O_RDONLY)
+    fcntl.flock(holder, fcntl.LOCK_EX)
+    threading.Timer(30, os.close, [holder]).start()
+    fcntl.flock(os.open("/srv", os.O_RDONLY), fcntl.LOCK_EX)
+    say("locked")
+
+
+def wakes_itself():
+    waker, woken = socket.socketpair()
+    while time.monotonic() < START + 5:
+        waker.send(b"x")
+        select.select([woken], [], [], 1)
+        woken.recv(1)
+
+
+def makes_odd_calls():
+    """Calls adjtimex, a call of a future kernel, and getrandom with a bad address."""
+    for call in (159, 0), (999,), (318, 8, 8, 0):
+        print(LIBC.syscall(*map(ctypes.c_long, call)), errno.errorcode[ctypes.get_errno()])
+    os.mkfifo("/srv/pipe")
+    LIBC.open(b"/srv/pipe", os.O_RDONLY)
+
+
+def starts_32_bit_program():
+    """The program is an ELF header, one segment and an endless loop."""
+    base = 0x8048000
+    with open(os.open("/srv/old", os.O_CREAT | os.O_WRONLY, 0o755), "wb") as file:
+        file.write(struct.pack("<16s2H5I6H", b"\x7fELF\1\1\1", 2, 3, 1, base + 84, 52, 0, 0,
+                               52, 32, 1, 0, 0, 0))
+        file.write(struct.pack("<8I", 1, 0, base, base, 86, 86, 5, 4096) + b"\xeb\xfe")
+    try:
+        print(subprocess.run("/srv/old", check=False).returncode)
+    except OSError:
+        print("no support")
 
 
 globals()[sys.argv[1]]()

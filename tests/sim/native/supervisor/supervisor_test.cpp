@@ -11,7 +11,9 @@
 #include "sim/disk/disk.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/subprocess.h"
+#include "sim/native/supervisor/calls/call.h"
 #include "sim/native/supervisor/disk_copy.h"
+#include "sim/native/supervisor/linux_calls.h"
 #include "sim/simulation.h"
 #include "tests/source_path.h"
 
@@ -43,7 +45,8 @@ public:
           loop(simulation, Clock::kVirtual),
           supervisor(loop, {.sockets = *os::make_private_folder(),
                             .call_log = *folder / "calls.gz",
-                            .patience = patience}) {
+                            .patience = patience,
+                            .slows_spinning = true}) {
         std::filesystem::create_directory(*folder / "disk");
     }
     ~Computer() { simulation.end(); }
@@ -248,13 +251,63 @@ TEST_F(Supervised, NoProcessOutlivesACrashOrTheSupervisor) {
     EXPECT_FALSE(is_child_left());
 }
 
-TEST_F(Supervised, UnsupportedCallsAreReported) {
+TEST_F(Supervised, timers_send_their_signals_in_virtual_time) {
     Computer machine;
-    EXPECT_EQ(machine.output_of(python("sets_timer")), "-1\n");
-    machine.output_of(cpp("deadlock"));
+    EXPECT_EQ(machine.output_of(python("uses_alarms")),
+              "0 100 left\n10 alarm\n15 alarm\n35 alarm\n40 15 left\n100 124\n");
+    EXPECT_THAT(machine.supervisor.unsupported, IsEmpty());
+}
+
+TEST_F(Supervised, a_timerfd_counts_its_expirations_until_it_is_closed) {
+    EXPECT_EQ(Computer().output_of(python("uses_timerfd")),
+              "60 1\n95 3\n100 1 ready\n200 0 ready\n");
+}
+
+TEST_F(Supervised, a_signal_wakes_a_thread_that_waits_for_a_signalfd) {
+    EXPECT_EQ(Computer().output_of(python("uses_signalfd")),
+              "10 1 ready\n10 SIGURG True []\n20 SIGURG True []\n25 None\n30 SIGURG\n");
+}
+
+TEST_F(Supervised, flock_waits_for_the_holder) {
+    EXPECT_EQ(Computer().output_of(python("waits_for_lock")), "30 locked\n");
+}
+
+TEST_F(Supervised, a_thread_that_spins_gets_growing_steps) {
+    Computer machine;
+    machine.output_of(python("wakes_itself"));
+    EXPECT_LT(machine.supervisor.calls.size(), 5000);  // Equal steps would need 80,000 calls.
+}
+
+TEST_F(Supervised, time_passes_for_a_thread_that_only_takes_signals) {
+    Computer machine;
+    Computer::Started& started = machine.start(cpp("takes_signals"));
+    machine.run_for(100_ms);
+    started.process->crash();
+    machine.run_for(1_s);
+    EXPECT_THAT(machine.supervisor.running, IsEmpty());
+}
+
+TEST_F(Supervised, a_32_bit_program_is_killed_and_reported) {
+    Computer machine;
+    const std::string output = machine.output_of(python("starts_32_bit_program"));
+    if (output == "no support\n") GTEST_SKIP() << "this kernel runs no 32-bit programs";
+    EXPECT_EQ(output, "-9\n");
+    EXPECT_THAT(machine.supervisor.unsupported, ElementsAre(HasSubstr("the 32-bit program old")));
+}
+
+TEST_F(Supervised, unsupported_calls_are_reported_by_name) {
+    Computer machine;
+    EXPECT_EQ(machine.output_of(python("makes_odd_calls")), "-1 ENOSYS\n-1 ENOSYS\n-1 EFAULT\n");
     EXPECT_THAT(machine.supervisor.unsupported,
-                ElementsAre("guest-1 made the system call timerfd_create, which is not supported",
-                            "guest-2 waited in system call 73, which is not supported"));
+                ElementsAre("guest-1 made the system call adjtimex, which is not supported",
+                            "guest-1 waited in the system call openat, which is not supported"));
+}
+
+TEST(LinuxCalls, a_handler_has_the_name_of_its_number_and_is_not_bypassed_by_the_filter) {
+    for (const auto& [number, call] : linux_calls()) {
+        EXPECT_EQ(row_of_call(number).name, call.name);
+        EXPECT_TRUE(!call.is_harmless || row_of_call(number).handler == reject_call) << call.name;
+    }
 }
 
 TEST_F(Supervised, ARunWithAnInterruptedThreadIsNotCalledRepeatable) {

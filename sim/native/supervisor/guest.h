@@ -109,7 +109,10 @@ struct Guest {
     std::map<std::int64_t, GuestTimer> timers = {};
     std::map<std::int64_t, std::uint64_t> signal_masks = {};
     std::int64_t last_key = 0;
-    std::int64_t stops = 0;
+    /// The real time since the last call of Supervisor::is_asked_to_stop(), and since its first
+    /// yes.
+    os::Stopwatch since_check = {};
+    std::optional<os::Stopwatch> since_request_to_stop = {};
 
     /// Adds a sentence to Supervisor::unsupported. `what` continues the name of the program.
     void report(std::string_view what) const;

@@ -128,6 +128,7 @@ void mount_folders(Launch& launch) {
     launch.check(
         launch.users.empty() ||
             (mknod(kUsers, S_IFREG | 0644, 0) == 0 && write_setting(kUsers, launch.users) &&
+             utimensat(AT_FDCWD, kUsers, std::array<timespec, 2>{}.data(), 0) == 0 &&
              mount(kUsers, "/etc/passwd", nullptr, MS_BIND, nullptr) == 0),
         "replace /etc/passwd in a namespace");
     launch.check(chdir(launch.working_folder) == 0, "enter the working folder of the program");

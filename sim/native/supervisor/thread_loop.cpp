@@ -18,7 +18,18 @@ namespace assize::supervisor {
 namespace {
 
 constexpr std::int64_t kExitOfThread = 60;  // The number of the system call exit.
-constexpr int kStopsBetweenChecks = 4096;
+constexpr int kStopsWithoutTime = 4096;
+
+/// Returns true if the program still runs long after the caller has asked to stop. A busy program
+/// can need any amount of real time for the virtual time in which it would be told to end.
+bool is_too_slow_to_stop(Guest& guest) {
+    constexpr std::int64_t kCheckEveryNs = 100'000'000, kGraceNs = 5'000'000'000;
+    if (guest.since_request_to_stop) return guest.since_request_to_stop->elapsed_ns() > kGraceNs;
+    if (guest.since_check.elapsed_ns() < kCheckEveryNs) return false;
+    guest.since_check = os::Stopwatch();
+    if (guest.supervisor.is_asked_to_stop()) guest.since_request_to_stop.emplace();
+    return false;
+}
 
 /// The fiber of one thread. The real thread runs only inside Tracee::resume(), so everything else
 /// in the simulation stands still meanwhile.
@@ -52,9 +63,13 @@ private:
 void ThreadLoop::run() {
     spend_time();
     for (int signal = 0; tracee_.id() != 0;) {
-        if (++guest_.stops % kStopsBetweenChecks == 0) guest_.supervisor.is_asked_to_stop();
+        if (is_too_slow_to_stop(guest_)) {
+            guest_.supervisor.is_repeatable = false;
+            guest_.exit_status = 128 + SIGKILL;
+            return end_process(guest_, guest_.processes.front());
+        }
         // Time must also pass for a thread that only takes signals or creates threads.
-        if (++stops_since_call_ % kStopsBetweenChecks == 0) on_busy();
+        if (++stops_since_call_ % kStopsWithoutTime == 0) on_busy();
         if (thread_.process.runs_program) update_clock_page(tracee_, fiber_);
         if (const int error = tracee_.take_error()) return on_failed_access(error);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {

@@ -164,6 +164,11 @@ ctypes.CDLL(None).syscall(159, 0)
                                 + ASYNC_CLIENT)
         self.assertRegex(output, r"(?s)^1000\nassize\n.*libc.so")
 
+    def test_short_lines_in_a_pipe_take_no_time(self):
+        line = "for i in $(seq 999); do echo $i; done | grep 1 >/dev/null && date -u +%T"
+        _, output = self.python(0, f"import os; os.system({line!r})" + ASYNC_CLIENT)
+        self.assertRegex(output, "^00:00:0[01]")
+
     def test_a_program_that_never_waits_is_stopped_at_the_cpu_limit(self):
         program = "import signal; signal.signal(15, signal.SIG_IGN)\nwhile True: pass"
         verdict, _ = self.python(2, ASYNC_CLIENT.replace("300", "0") + program, "--max-cpu", "1s")

@@ -26,10 +26,6 @@ constexpr std::array kArgumentRegisters{&Registers::rdi, &Registers::rsi, &Regis
 /// second would cost tens of thousands of calls.
 constexpr sim::Duration kLongestNap = sim::Duration::microseconds(500);
 
-/// A thread may poll this often without any transfer before it counts as spinning.
-constexpr int kFreeSpins = 100;
-constexpr sim::Duration kLongestSpinStep = sim::Duration::milliseconds(10);
-
 std::uint64_t signals_in(const std::string& status, std::string_view field) {
     return std::strtoull(status_field(status, field).c_str(), nullptr, 16);
 }
@@ -133,10 +129,6 @@ Waited Call::wait(sim::Deadline deadline, const std::function<bool()>& is_ready,
 }
 
 Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::int64_t mask) {
-    if (guest.supervisor.options.slows_spinning && ++thread.spins > kFreeSpins) {
-        const auto step = sim::Duration::microseconds(50) * (thread.spins - kFreeSpins);
-        fiber.sleep(std::min(step, kLongestSpinStep));
-    }
     std::erase_if(descriptors, [](const pollfd& each) { return each.fd < 0; });
     std::vector<os::OwnedDescriptor> copies;
     for (pollfd& each : descriptors) {

@@ -1,6 +1,7 @@
 // The system calls that concern other processes and threads.
 
 #include <fmt/format.h>
+#include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
@@ -79,6 +80,10 @@ std::vector<CallRow> process_calls() {
         {424, "pidfd_send_signal", [](Call& call) { return send_signal(call, 1); }},
         {59, "execve", start_other_program},
         {322, "execveat", start_other_program},
+        {135, "personality",
+         [](Call& call) {
+             return (call[0] & ADDR_NO_RANDOMIZE) != 0 ? kExecute : reject_call(call);
+         }},
         {157, "prctl", note_name_of_thread},
     };
 }

@@ -149,6 +149,7 @@ std::vector<CallRow> transfer_calls() {
         {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3]}); }},
         {46, "sendmsg", [](C c) { return write_to(c, {buffers_of_message(c), -1, c[2]}); }},
         {40, "sendfile", send_file},
+        {275, "splice", [](C) { return CallResult(-EINVAL); }},  // Programs then copy the bytes.
     };
 }
 

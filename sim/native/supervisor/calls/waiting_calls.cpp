@@ -96,15 +96,27 @@ CallResult use_futex(Call& call) {
     return -ENOSYS;
 }
 
+/// A thread may poll this often without any transfer before it counts as spinning.
+constexpr int kFreeSpins = 100;
+constexpr sim::Duration kLongestSpinStep = sim::Duration::milliseconds(10);
+
+void slow_down_if_spinning(Call& call) {
+    if (!call.guest.supervisor.options.slows_spinning || ++call.thread.spins <= kFreeSpins) return;
+    const auto step = sim::Duration::microseconds(50) * (call.thread.spins - kFreeSpins);
+    call.fiber.sleep(std::min(step, kLongestSpinStep));
+}
+
 // In the next three functions, the real call runs if a descriptor is ready or a signal is pending,
 // because it then returns at once.
 
 CallResult wait_in_epoll(Call& call, sim::Deadline deadline, std::int64_t mask) {
+    slow_down_if_spinning(call);
     const Waited waited = call.wait(deadline, {{call.as_int(0), POLLIN, 0}}, mask);
     return waited == Waited::kTimedOut ? 0 : kExecute;
 }
 
 CallResult wait_in_poll(Call& call, sim::Deadline deadline, std::int64_t mask) {
+    slow_down_if_spinning(call);
     constexpr std::int64_t kMaxDescriptors = 4096;
     if (call[1] < 0 || call[1] > kMaxDescriptors) return -EINVAL;
     std::vector<pollfd> all;
@@ -119,6 +131,7 @@ CallResult wait_in_poll(Call& call, sim::Deadline deadline, std::int64_t mask) {
 }
 
 CallResult wait_in_select(Call& call, std::int64_t unit, std::int64_t mask) {
+    slow_down_if_spinning(call);
     const int count = std::clamp(call.as_int(0), 0, FD_SETSIZE);
     const auto bytes = static_cast<std::size_t>(count + 63) / 64 * 8;
     constexpr short kEvents[] = {POLLIN, POLLOUT, POLLPRI};

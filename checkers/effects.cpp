@@ -39,6 +39,17 @@ std::vector<EffectKind> leading_effects(const Verdict& verdict, const EffectSize
     return kinds;
 }
 
+/// Returns the effects that the first line reports after the leading ones.
+std::vector<EffectKind> further_effects(const Verdict& verdict, const EffectSizes& sizes) {
+    const Lead lead = lead_of(verdict);
+    if (lead.kind == Lead::Kind::kOutage) return {effect_of_impact(lead.impact->impact)};
+    if (!lead.impact || lead.impact->impact <= Impact::kStuck) return {};
+    std::vector kinds{EffectKind::kFailedSends, EffectKind::kWriteOutageMs,
+                      EffectKind::kReadOutageMs};
+    std::erase_if(kinds, [&](EffectKind kind) { return !is_problem(kind, sizes); });
+    return kinds;
+}
+
 bool has_same_violation(const PropertyVerdict& property, const Verdict& other) {
     constexpr sim::Duration kTolerance = sim::Duration::seconds(2);
     const PropertyVerdict* again = other.find(property.name);
@@ -50,6 +61,7 @@ bool has_same_violation(const PropertyVerdict& property, const Verdict& other) {
 
 bool is_about_as_large(EffectKind kind, std::int64_t size, std::int64_t original) {
     constexpr std::int64_t kByChance = 2;
+    if (size > original) return size <= 2 * original + kByChance;
     return !is_clearly_smaller(kind, size, original) || (size > 0 && original - size <= kByChance);
 }
 
@@ -126,6 +138,9 @@ bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
     if (lead.property && !has_same_violation(*lead.property, other)) return false;
     const RunImpact& impact = verdict.run_impact;
     const EffectSizes sizes = measure_effects(verdict), again = measure_effects(other);
+    for (const EffectKind kind : further_effects(verdict, sizes)) {
+        if (!is_about_as_large(kind, again[kind], sizes[kind])) return false;
+    }
     return std::ranges::all_of(leading_effects(verdict, sizes), [&](EffectKind kind) {
         using enum EffectKind;
         if (kind == kWriteOutageMs) return has_same_wait(*impact.longest_write_outage, other);

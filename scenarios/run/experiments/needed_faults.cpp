@@ -38,7 +38,12 @@ std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan, Rer
             break;
         auto fewer = minimise_by_reruns(reruns.with_other_timing(plan, number), faults, reruns);
         // The first search has shown that this very run needs a fault.
-        if (!fewer.faults.empty()) faults = std::move(fewer.faults);
+        if (fewer.faults.empty() || fewer.faults.size() == faults.size()) continue;
+        // A fault that turns a rare effect into a regular one is not harmless.
+        if (!recurs(with_only(plan, fewer.faults), kOtherTimings, reruns) &&
+            recurs(with_only(plan, faults), kTimingsOfRareEffect, reruns))
+            break;
+        faults = std::move(fewer.faults);
     }
     std::ranges::sort(faults);
     return sim::collect<std::int64_t>(

@@ -15,7 +15,7 @@ namespace advice_rules {
 
 namespace {
 
-void add_expired(AffectedSends& affected, const state::Ledger& ledger,
+void add_expired(AffectedSends& affected, const state::Ledger& ledger, const RunConfig& setup,
                  const std::vector<GroupDelivery::Part>& parts) {
     for (const GroupDelivery::Part& part : parts) {
         if (part.skips.expired > 0) affected.unread.emplace(topic_of(part.partition));
@@ -25,16 +25,19 @@ void add_expired(AffectedSends& affected, const state::Ledger& ledger,
         for (const state::WrittenBatches::Deletion& deletion : logs[partition].deletions) {
             if (!deletion.is_by_retention()) continue;
             const bool by_time = deletion.by == state::WrittenBatches::DeletedBy::kRetentionMs;
-            (by_time ? affected.expired_by_time : affected.expired_by_size)
-                .emplace(topic_of(ledger.partition_name(partition)));
+            const std::string name(topic_of(ledger.partition_name(partition)));
+            // An operator has lowered the limit, so the value of the scenario is not the cause.
+            const TopicSetup* topic = setup.topic(name);
+            if (by_time && topic && deletion.age_ms < topic->retention_ms) continue;
+            (by_time ? affected.expired_by_time : affected.expired_by_size).insert(name);
         }
     }
 }
 
-AffectedSends find_affected_sends(const state::Ledger& ledger,
+AffectedSends find_affected_sends(const state::Ledger& ledger, const RunConfig& setup,
                                   const std::vector<GroupDelivery::Part>& parts) {
     AffectedSends affected;
-    add_expired(affected, ledger, parts);
+    add_expired(affected, ledger, setup, parts);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
@@ -119,7 +122,7 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
     if (state.obstacles().cluster_replaced) return {};  // No setting of Kafka helps against that.
     advice_rules::AffectedSends affected;
     if (!verdict.run_impact.impacts.empty())
-        affected = advice_rules::find_affected_sends(state.ledger(), parts);
+        affected = advice_rules::find_affected_sends(state.ledger(), state.setup(), parts);
     const advice_rules::Situation situation{verdict, state.setup(), affected, state, impacts};
     std::vector<Advice> all;
     std::set<std::tuple<std::string, std::string_view, std::string>> given;

@@ -181,8 +181,9 @@ void WrittenBatches::on(const model::SegmentDeleted& payload, const sim::Event& 
     Partition* partition = partition_of(event, payload.topic_id);
     if (!partition) return;
     const bool by_size = payload.reason == model::RetentionReason::kSize;
-    partition->replicas[payload.broker].retention =
-        by_size ? DeletedBy::kRetentionBytes : DeletedBy::kRetentionMs;
+    auto& replica = partition->replicas[payload.broker];
+    replica.retention = by_size ? DeletedBy::kRetentionBytes : DeletedBy::kRetentionMs;
+    replica.deleted_age_ms = payload.now_ms - payload.largest_timestamp_ms;
 }
 
 void WrittenBatches::on(const model::LogStartMoved& payload, Partition& partition,
@@ -195,7 +196,7 @@ void WrittenBatches::on(const model::LogStartMoved& payload, Partition& partitio
     // cause other than retention is a DeleteRecords request.
     const bool is_retention = payload.reason == model::LogStartReason::kRetention;
     const DeletedBy by = is_retention ? replica.retention : DeletedBy::kDeleteRecords;
-    partition.deletions.push_back({.below = payload.to, .event = event.id, .by = by});
+    partition.deletions.push_back({payload.to, event.id, by, replica.deleted_age_ms});
 }
 
 void WrittenBatches::on(const model::LogCleaned& payload, Partition& partition,

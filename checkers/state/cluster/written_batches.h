@@ -34,6 +34,8 @@ public:
         std::int64_t below;
         sim::EventId event;
         DeletedBy by;
+        /// For kRetentionMs, the age of the newest deleted record, or the maximum if it is unknown.
+        std::int64_t age_ms = INT64_MAX;
 
         bool is_by_retention() const {
             return by == DeletedBy::kRetentionMs || by == DeletedBy::kRetentionBytes;
@@ -77,6 +79,7 @@ public:
         sim::EventId created = kNoEvent;
         /// The retention limit that most recently caused a segment to be deleted.
         DeletedBy retention = DeletedBy::kRetentionMs;
+        std::int64_t deleted_age_ms = INT64_MAX;  // The age of the newest record in that segment.
         /// True if the replica has become the leader since its log was loaded or created.
         bool has_led = false;
     };

@@ -33,4 +33,15 @@ sim::Result<std::string, std::string> read_whole_file(const std::string& path) {
     return text;
 }
 
+std::string end_of_file(const std::string& path) {
+    constexpr std::streamoff kBytes = 1'500;
+    std::ifstream file(path, std::ios::ate);
+    const std::streamoff size = file.tellg();
+    file.seekg(size > kBytes ? size - kBytes : 0);
+    std::string text;
+    if (size > kBytes) std::getline(file, text);  // Skip the first line, which may be incomplete.
+    std::getline(file, text, '\0');
+    return text;
+}
+
 }  // namespace assize::os

@@ -21,4 +21,8 @@ sim::Result<void, std::string> check_all_read(const std::ifstream& file, const s
 /// Returns the content of a file.
 sim::Result<std::string, std::string> read_whole_file(const std::string& path);
 
+/// Returns the last whole lines of a log, about 1,500 bytes. Returns an empty string if the file
+/// cannot be read.
+std::string end_of_file(const std::string& path);
+
 }  // namespace assize::os

@@ -1,10 +1,13 @@
 #include "sim/native/os/private_folder.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+
+#include "sim/native/os/owned_descriptor.h"
 
 namespace assize::os {
 
@@ -19,6 +22,13 @@ sim::Result<PrivateFolder, std::string> make_private_folder() {
         std::filesystem::remove_all(*folder, ignored);
         delete folder;
     });
+}
+
+PrivateFolder with_short_path(const PrivateFolder& folder) {
+    const auto opened =
+        std::make_shared<OwnedDescriptor>(open(folder->c_str(), O_PATH | O_CLOEXEC));
+    return {new std::filesystem::path("/proc/self/fd/" + std::to_string(opened->get())),
+            [folder, opened](const std::filesystem::path* name) { delete name; }};
 }
 
 }  // namespace assize::os

@@ -16,4 +16,8 @@ using PrivateFolder = std::shared_ptr<const std::filesystem::path>;
 /// Fails: The folder cannot be created. The message has the path and the operating system's error.
 sim::Result<PrivateFolder, std::string> make_private_folder();
 
+/// Returns the same folder under a short path that only this process can use. The path of a Unix
+/// domain socket has at most 107 bytes.
+PrivateFolder with_short_path(const PrivateFolder& folder);
+
 }  // namespace assize::os

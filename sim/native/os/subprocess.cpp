@@ -1,6 +1,7 @@
 #include "sim/native/os/subprocess.h"
 
 #include <fcntl.h>
+#include <grp.h>
 #include <spawn.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -68,7 +69,6 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
     // Start a new session, and not only a new process group. A background process group in the same
     // session would be stopped if it read from the terminal.
     setsid();
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
     if (!options.file.empty()) {
         const int mode = O_WRONLY | O_CREAT | O_CLOEXEC | (options.appends ? O_APPEND : O_TRUNC);
@@ -78,6 +78,14 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
         dup2(file, STDERR_FILENO);
         dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
     }
+    if (!options.output_file.empty()) {
+        const int mode = O_WRONLY | O_CREAT | O_CLOEXEC | O_TRUNC;
+        if (dup2(open(options.output_file.c_str(), mode, 0666), STDOUT_FILENO) < 0) return;
+    }
+    if (const auto user = options.user;
+        user && (setgroups(0, nullptr) != 0 || setgid(*user) != 0 || setuid(*user) != 0))
+        return;
+    prctl(PR_SET_PDEATHSIG, SIGKILL);  // A change of the user would clear this setting.
     for (const auto& [name, value] : options.environment) setenv(name.c_str(), value.c_str(), 1);
     for (const std::string& name : options.hidden_variables) unsetenv(name.c_str());
     if (options.folder.empty() || chdir(options.folder.c_str()) == 0) become(command);
@@ -220,6 +228,11 @@ std::optional<int> ChildProcess::exit_status() {
         exit_status_ = shell_status_of(status);
     }
     return exit_status_;
+}
+
+int ChildProcess::wait() {
+    if (guardian_ != 0) exit_status_ = exit_status_of(std::exchange(guardian_, 0));
+    return *exit_status_;
 }
 
 void ChildProcess::signal(int number) const {

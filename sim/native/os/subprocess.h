@@ -51,6 +51,10 @@ struct ChildOptions {
     std::vector<std::string> hidden_variables = {};
     /// The child's working directory. If this is empty, the directory is inherited.
     std::string folder = {};
+    /// If this is not empty, it replaces `file` for standard output, and is emptied first.
+    std::string output_file = {};
+    /// The id of the user and of the group with which the child runs. Only root may set it.
+    std::optional<uid_t> user = std::nullopt;
 };
 
 /// A program that runs in the background, in its own session.
@@ -70,6 +74,9 @@ public:
     /// Returns the exit status, in the same form as Finished::exit_status. Returns std::nullopt if
     /// the program or any descendant is still running. Does not block.
     std::optional<int> exit_status();
+    /// Waits until the program and its descendants have ended, and returns the exit status.
+    /// Requires: start() has succeeded.
+    int wait();
     /// Sends a signal. SIGTERM goes to the program's process group. Any other signal goes to the
     /// program and all its descendants.
     void signal(int number) const;

@@ -89,6 +89,7 @@ struct Guest {
     const std::string disk_folder;  // See Program.
     sim::Random costs;
     sim::Random entropy;
+    std::uint16_t moved_port = 0;  // See Sandbox.
 
     /// The processes in the order of their start. start_sandbox() creates the first one.
     std::list<GuestProcess> processes = {};

@@ -73,6 +73,7 @@ struct Launch {
     const char* working_folder;
     std::string last_process_id;
     int output;
+    int errors;
     int parent;  // The child's end of a socket pair.
 
     void check(bool is_done, const char* action, const char* advice = nullptr) const {
@@ -177,7 +178,7 @@ void isolate(Launch& launch) {
     if (char traced = 0; read(launch.parent, &traced, 1) != 1) _exit(127);
     isolate(launch);
     dup2(launch.output, STDOUT_FILENO);
-    dup2(launch.output, STDERR_FILENO);
+    dup2(launch.errors, STDERR_FILENO);
     dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
     const sock_fprog filter{static_cast<unsigned short>(launch.filter.size()),
                             launch.filter.data()};
@@ -221,6 +222,11 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
     const os::OwnedDescriptor output(
         open(sandbox.output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666));
     if (output.get() < 0) return failure(("write " + sandbox.output.string()).c_str(), nullptr);
+    const os::OwnedDescriptor standard_output(
+        sandbox.standard_output.empty() ? fcntl(output.get(), F_DUPFD_CLOEXEC, 0)
+                                        : open(sandbox.standard_output.c_str(),
+                                               O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666));
+    if (standard_output.get() < 0) return failure("write the output of a program", nullptr);
     std::array<int, 2> ends{};
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
         return failure("open a socket", nullptr);
@@ -235,7 +241,8 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
                   .environment = os::arguments_of(sandbox.environment),
                   .working_folder = sandbox.working_folder.c_str(),
                   .last_process_id = std::to_string(1 + sandbox.skipped_process_ids),
-                  .output = output.get(),
+                  .output = standard_output.get(),
+                  .errors = output.get(),
                   .parent = childs_end.get()};
     for (const auto& [name, path] : sandbox.mounts) {
         struct stat status{};

@@ -2,6 +2,7 @@
 
 #include <sys/types.h>
 
+#include <cstdint>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -14,6 +15,7 @@ namespace assize::supervisor {
 
 /// The folder in which a program sees Sandbox::mounts. It hides the machine's folder of that name.
 inline constexpr const char* kMountFolder = "/srv";
+inline constexpr const char* kMovedAddress = "127.0.0.2";  // See Sandbox::moved_port.
 
 /// A program and everything that it sees of the machine, apart from the machine's other files.
 ///
@@ -36,6 +38,11 @@ struct Sandbox {
     /// If set, the program sees itself as the user "assize", with the id 1000 and this home folder.
     /// Otherwise it sees itself as root. In both cases it has the real user's access to files.
     std::optional<std::string> home_of_user = std::nullopt;
+    /// If this is not empty, it replaces `output` for standard output, and is emptied first.
+    std::filesystem::path standard_output = {};
+    /// If the program binds this TCP port, it gets the port at kMovedAddress instead. A relay can
+    /// then take its place at 127.0.0.1.
+    std::uint16_t moved_port = 0;
 };
 
 /// Starts the first process of the sandbox, and returns its id. The process is stopped, and this

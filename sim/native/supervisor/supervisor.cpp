@@ -69,7 +69,8 @@ sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
                 .name = fiber.process().name(),
                 .disk_folder = disk_folder_,
                 .costs = random.split("costs"),
-                .entropy = random.split("entropy")};
+                .entropy = random.split("entropy"),
+                .moved_port = sandbox_.moved_port};
     running_ = &guest;
     const sim::ScopeExit at_end([&] {
         running_ = nullptr;

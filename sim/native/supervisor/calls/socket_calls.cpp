@@ -117,8 +117,10 @@ CallResult bind_to_file(Call& call) {
     const auto address = call.memory.read<sockaddr_in>(call[1]);
     const os::OwnedDescriptor socket = call.duplicate(call[0]);
     if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
-    const std::string file = file_of(call, address.sin_addr);
     std::uint16_t port = ntohs(address.sin_port);
+    const bool is_moved = port != 0 && port == call.guest.moved_port;
+    const std::string file =
+        file_of(call, is_moved ? in_addr{inet_addr(kMovedAddress)} : address.sin_addr);
     while (port == 0 || (address.sin_port == 0 && os::is_listened_on(file, port)))
         port = choose_port(call.guest);
     // Another program may have tried to connect before this one was ready.

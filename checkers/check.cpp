@@ -358,6 +358,10 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
     verdict.deliveries = std::move(outside.deliveries);
+    verdict.results = std::move(outside.results);
+    verdict.is_app_unchecked = outside.is_app_unchecked;
+    if (verdict.is_app_unchecked && verdict.is_strict)
+        verdict.unknowns.emplace_back("--strict needs a delivery, a result or a check in [app]");
     verdict.clients = std::move(outside.clients);
     verdict.command_failure = std::move(outside.command_failure);
     count(verdict, decision, outside);

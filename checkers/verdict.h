@@ -295,6 +295,10 @@ struct Verdict {
     std::optional<CommandFailure> command_failure = std::nullopt;
     /// The planned start of the faults phase. Reports count all times from here.
     sim::Instant time_zero = sim::Instant::origin();
+    /// The results of a real application that could be compared with a run without faults.
+    std::vector<ResultSummary> results = {};
+    /// True if the scenario has an application, but nothing says what its results must be.
+    bool is_app_unchecked = false;
 
     /// Returns true if the guarantee has the expected status, or if its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;
@@ -419,7 +423,7 @@ std::vector<EffectKind> problems_of(const Verdict& verdict);
 /// of a similar plan. It does not suffice that both effects have the same label:
 /// - A violation must start at about the same time, and have the same known cause, if any.
 /// - An outage must cover about the same period, and its cause must name the same processes.
-/// - No effect may be clearly smaller, and sends must fail with the same error.
+/// - No effect may be clearly smaller or twice as large, and sends must fail with the same error.
 bool shows_same_effect(const Verdict& verdict, const Verdict& other);
 
 }  // namespace assize::checkers

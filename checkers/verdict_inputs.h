@@ -47,6 +47,11 @@ struct OutsideEvidence {
     std::vector<std::string> unknowns = {};
     std::optional<ClientsSummary> clients = std::nullopt;
     std::optional<CommandFailure> command_failure = std::nullopt;
+    std::vector<ResultSummary> results = {};
+    bool is_app_unchecked = false;
+    /// The results of the application, with which other runs can be compared. They are not a part
+    /// of the verdict.
+    ObservedResults observed = {};
 };
 
 }  // namespace assize::checkers

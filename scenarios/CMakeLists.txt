@@ -11,6 +11,7 @@ embed_text(kafka/nodes/RemoteStore.java)
 embed_text(kafka/nodes/pom.xml)
 embed_text(search/confirm/guarantees.tsv)
 embed_text(cli/info/init.toml)
+embed_text(cli/info/init_app.toml)
 
 # The library that other projects link (docs/embedding.md).
 assize_library(

@@ -1,5 +1,7 @@
 #include "checkers/app/app_history.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "checkers/core/send_value.h"
@@ -7,6 +9,13 @@
 #include "model/events.h"
 
 namespace assize::checkers::app {
+
+namespace {
+
+/// A stop is described by the last message to or from a service only if that message is so recent.
+constexpr sim::Duration kRecentMessage = sim::Duration::milliseconds(10);
+
+}  // namespace
 
 void AppHistory::on_event(const Events& event) {
     const Moment now{event.at, event.id};
@@ -27,6 +36,7 @@ void AppHistory::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::AppEnded>()) {
         if (ended->is_complete) completed_ = now;
         using enum model::AppEnd;
+        if (!ended->is_complete && ended->reason != kExited) stopped_early_ = now;
         has_passed_all_ = ended->reason == kCaughtUp || ended->reason == kIdle;
         was_stopped_idle_ = has_passed_all_ || ended->reason == kNoProgress;
     } else if (event.as<model::FaultBegan>()) {
@@ -34,6 +44,34 @@ void AppHistory::on_event(const Events& event) {
     } else if (const auto* state = event.as<model::TransactionStateChanged>()) {
         if (state->reason == model::kTransactionTimeoutReason)
             timeouts_.emplace(state->producer_id, event.id);
+    } else if (event.as<model::OffsetCommitted>()) {
+        commits_.push_back(now);
+    } else {
+        on_command_or_service(event);
+    }
+}
+
+void AppHistory::on_command_or_service(const Events& event) {
+    const Moment now{event.at, event.id};
+    if (const auto* message = event.as<model::ServiceMessage>()) {
+        last_messages_[std::string(message->client)] = {now, std::string(message->text)};
+    } else if (const auto* lost = event.as<model::ServiceConnectionLost>()) {
+        service_failures_.push_back(
+            {event.id, event.id,
+             fmt::format("{} got no response to `{}` from {}", trace_.name(event.emitter->process),
+                         lost->text, lost->service)});
+    } else if (const auto* listed = event.as<model::AppListed>()) {
+        listings_[listed->listing].lines.push_back({identities_.of(listed->line), now});
+    } else if (const auto* ended = event.as<model::AppCommandEnded>()) {
+        const CommandEnd end{event.id, ended->status, std::string(ended->message)};
+        if (ended->role == model::AppCommand::kListing) listings_[ended->listing].end = end;
+        command_ends_.insert_or_assign(ended->role, end);
+    } else if (const auto* read = event.as<model::RecordContentRead>()) {
+        const auto send = parse_send_value(read->value);
+        if (!send) return;
+        const std::uint32_t key = identities_.of(read->key);
+        contents_[{std::string(send->producer), send->number}] = {key,
+                                                                  identities_.of(read->content)};
     } else {
         on_process(event);
     }
@@ -54,10 +92,42 @@ void AppHistory::on_process(const Events& event) {
                        : !died                                ? nullptr
                        : died->death == sim::Death::kReturned ? " exited"
                                                               : " crashed";
-    if (!what || !event.emitter || completed_) return;
+    if (!event.emitter || completed_) return;
     const std::string name(trace_.name(event.emitter->process));
-    if (model::role_of_process(name) == model::ProcessRole::kApplication)
-        stops_.push_back({{event.at, event.id}, name + what});
+    const model::ProcessRole role = model::role_of_process(name);
+    if (event.as<sim::ProcessStarted>()) last_messages_.erase(name);
+    if (role == model::ProcessRole::kService) {
+        for (ServiceFailure& each : service_failures_) {
+            if (!what && each.stopped_service == name) each.to = std::min(each.to, event.id);
+        }
+        if (died)
+            service_failures_.push_back({event.id, sim::EventId(UINT64_MAX), name + what, name});
+    }
+    if (!what || role != model::ProcessRole::kApplication) return;
+    Stop& stop = stops_.emplace_back(Stop{{event.at, event.id}, name + what});
+    const LastMessage* last = sim::lookup(last_messages_, name);
+    if (!last || event.at - last->moment.at > kRecentMessage) return;
+    stop.last_message = last->moment.event;
+    stop.what += fmt::format(" at `{}`", last->text);
+}
+
+const AppHistory::Content* AppHistory::content_of(std::string_view producer,
+                                                  std::uint32_t send) const {
+    return sim::lookup(contents_, std::pair(std::string(producer), send));
+}
+
+const AppHistory::Listing& AppHistory::listing(std::int32_t number) const {
+    static const Listing kNeverRun;
+    const Listing* found = sim::lookup(listings_, number);
+    return found ? *found : kNeverRun;
+}
+
+const AppHistory::CommandEnd* AppHistory::end_of(model::AppCommand command) const {
+    return sim::lookup(command_ends_, command);
+}
+
+sim::Instant AppHistory::time_of_commit(sim::EventId commit) const {
+    return std::ranges::lower_bound(commits_, commit, {}, &Moment::event)->at;
 }
 
 std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {

@@ -12,6 +12,7 @@
 #include "checkers/app/client_protocol.h"
 #include "checkers/app/comparison.h"
 #include "checkers/app/order.h"
+#include "checkers/app/results.h"
 #include "checkers/app/story.h"
 #include "checkers/core/property_table.h"
 #include "sim/stable_sort.h"
@@ -94,8 +95,20 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
                         traffic.history.accepted().size()),
             "", written.empty() ? "TOPIC" : written.front());
     }
-    const auto pipeline = all.empty() ? traffic.apparent_pipeline() : std::nullopt;
-    if (!pipeline) return std::nullopt;
+    if (!all.empty() || !traffic.setup.results.empty() || !traffic.setup.check.empty())
+        return std::nullopt;
+    const auto pipeline = traffic.apparent_pipeline();
+    if (!pipeline && !traffic.setup.timeout) return std::nullopt;
+    if (!pipeline) {
+        const std::vector<std::string> written = traffic.topics_written();
+        return MissingCheck{
+            "the results of the application. To compare them with a run without faults, add these "
+            "lines to the scenario (see docs/services.md).",
+            {"[[app.result]]",
+             written.empty() ? R"(of = { command = "COMMAND THAT PRINTS THE RESULT" })"
+                             : fmt::format("of = \"{}\"", written.back()),
+             R"(compare = "records"    # or "distinct-records", or "last-value-per-key")"}};
+    }
     return check_of_topics(
         fmt::format("whether each record of {} reached {} once", pipeline->from, pipeline->to),
         pipeline->from, pipeline->to);
@@ -162,7 +175,11 @@ ImpactTotal impact_on_delivery(const Side& side, const DeliveryRule& delivery,
                                  : fmt::format(fmt::runtime(side.what_in_topic), delivery.to);
     const bool has_more = side.in_topic == Impact::kRepeated && sum.extra_copies > sum.repeated;
     const std::string copies = has_more ? fmt::format(" ({} extra copies)", sum.extra_copies) : "";
-    return {.impact = delivery.to.empty() ? side.in_group : side.in_topic,
+    // Without a fault, an input that has no output was passed over, as a filter does.
+    const bool is_passed_over = side.in_topic == Impact::kLost && delivery.reads_topic() &&
+                                traffic.history.faults().empty() &&
+                                found.first_lost->outputs.empty();
+    return {.impact = delivery.to.empty() || is_passed_over ? side.in_group : side.in_topic,
             .records = side.cases(found),
             .of = sum.records + (side.in_topic == Impact::kWrong ? found.aborted : 0),
             .what = records + " " + what + copies};
@@ -252,6 +269,12 @@ void check_application(const AppSetup& setup, const AppHistory& history, Checker
         findings.add_to(outside);
     }
     check_order(traffic, cluster, outside);
+    check_results(traffic, outside);
+    check_exit_of_check(traffic, outside);
+    outside.is_app_unchecked =
+        setup.timeout && all.empty() && setup.results.empty() && setup.check.empty();
+    if (const auto* load = history.end_of(model::AppCommand::kLoad); load && load->status != 0)
+        outside.unknowns.push_back(failure_in_words("the load", load));
     std::vector<Breach> derived;
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (!all[i].at_least_once || found[i].summary.lost == 0) continue;

@@ -6,8 +6,8 @@
 
 namespace assize::checkers::app {
 
-/// Checks app.at-least-once, app.at-most-once, app.order and client.protocol, and adds the findings
-/// to `outside`, with their impacts, summaries and missing checks.
+/// Checks client.protocol and the guarantees of the application except app.progress. Adds the
+/// findings to `outside`, with their impacts, summaries and missing checks.
 /// Requires: `cluster` has seen the last event of the run.
 void check_application(const AppSetup& setup, const AppHistory& history, CheckerSet& cluster,
                        OutsideEvidence& outside);

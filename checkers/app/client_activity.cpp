@@ -155,8 +155,9 @@ void ClientActivity::on_event(const sim::Event& event) {
         progress_.on_fault_ended(ended->fault, now);
     } else if (event.as<sim::ProcessDied>()) {
         const std::string_view name = trace_.name(event.emitter->process);
-        if (model::role_of_process(name) != model::ProcessRole::kApplication) return;
-        const auto copy = sim::parse_number<std::int32_t>(name.substr(name.find('-') + 1));
+        const auto copy = model::role_of_process(name) == model::ProcessRole::kApplication
+                              ? sim::parse_number<std::int32_t>(name.substr(name.find('-') + 1))
+                              : sim::optional_at(services_, name);
         if (!copy) return;
         progress_.on_copy_ended(*copy);
         reading_.on_copy_ended(*copy);

@@ -43,6 +43,8 @@ public:
     void add_group(const std::string& group, sim::Instant now) {
         reading_.on_request({}, group, "", now);
     }
+    /// Makes the requests with this RequestOrigin::copy belong to the process of a service.
+    void add_service(const std::string& process, std::int32_t copy) { services_[process] = copy; }
     /// Returns true if a client has sent a request that belongs to an offset commit.
     bool has_tried_commit() const { return has_tried_commit_; }
     /// Passes the unfinished work of the clients and the health of the cluster to the progress
@@ -84,6 +86,7 @@ private:
     std::map<std::string, TransactionAccount, std::less<>> transactions_;
     /// Keyed by the number of the application instance and the client's name.
     std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
+    std::map<std::string, std::int32_t, std::less<>> services_;
     bool is_finished_ = false;
     bool has_tried_commit_ = false;
     /// The topics that clients have asked about, including the topics of their coordinators.

@@ -303,6 +303,7 @@ std::optional<Breach> breach_behind(const Case& one, const DeliveryRule& deliver
     }
     if (std::ranges::count(one.outputs, Presence::kPresent, &Item::presence) > 0)
         return std::nullopt;
+    if (delivery.from_listing) return std::nullopt;
     if (delivery.from.empty())
         return one.outputs.empty() ? std::nullopt : false_success(one, delivery, traffic);
     return one.outputs.empty() ? jump_over(one.input, delivery, traffic) : std::nullopt;
@@ -321,6 +322,7 @@ bool is_passed_by_reset(const Item& input, const Traffic& traffic) {
 
 Habit habit_of(const DeliveryRule& delivery, const Traffic& traffic) {
     constexpr std::int64_t kSample = 2'000;  // The search for each commit takes linear time.
+    if (delivery.has_listing()) return {};   // A listing does not show when its lines were written.
     const std::vector<Item> outputs = traffic.outputs_of(delivery);
     const std::vector<std::uint32_t> groups = traffic.groups_of(delivery);
     Habit habit;

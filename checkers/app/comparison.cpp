@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "checkers/app/results.h"
 #include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
 
@@ -52,13 +53,18 @@ public:
         const auto is_late = [&](const Item& each) { return each.event > completed->event; };
         could_read_all_ =
             completed && traffic.history.faults().empty() && std::ranges::none_of(inputs, is_late);
+        if (traffic.history.stopped_early() && !delivery.within)
+            postponed_in = traffic.topic_with_postponed_work(delivery);
     }
+
+    /// The topic in which the missing outputs may still be waiting.
+    std::optional<std::string> postponed_in;
 
     bool is_due(const Item& input) const {
         if (input.presence != Presence::kPresent) return false;
         const bool is_complete = traffic_.history.completed().has_value();
-        if (delivery_.from.empty()) return is_complete;
-        if (traffic_.is_committed(input, groups_)) return true;
+        if (!delivery_.reads_topic()) return is_complete;
+        if (traffic_.is_committed(input, groups_)) return !may_be_postponed(input);
         // A consumer that waits at the end of the log will not return to a record that it skipped.
         if (traffic_.history.has_passed_all() && !delivery_.is_default &&
             traffic_.fetches_of(input).empty())
@@ -70,6 +76,16 @@ public:
     }
 
 private:
+    /// An application may commit an input after it has stored it for later. Returns true if the
+    /// application was stopped before the output of that input was due.
+    bool may_be_postponed(const Item& input) const {
+        const std::optional<Moment>& end = traffic_.history.stopped_early();
+        if (!end || !traffic_.setup.timeout || traffic_.fetches_of(input).empty()) return false;
+        const sim::EventId commit = traffic_.first_commit_past(input, groups_);
+        return postponed_in || end->at - traffic_.history.time_of_commit(commit) <
+                                   delivery_.within.value_or(*traffic_.setup.timeout);
+    }
+
     const DeliveryRule& delivery_;
     const Traffic& traffic_;
     const std::vector<std::uint32_t> groups_;
@@ -149,6 +165,17 @@ private:
 
     bool lacks_report() const {
         return delivery_.from.empty() ? inputs_.empty() : delivery_.to.empty() && outputs_.empty();
+    }
+
+    /// Returns why the lines of a command of the delivery cannot be trusted, or an empty string.
+    std::string failed_listing() const {
+        for (const auto& [listing, name] : {std::pair(delivery_.from_listing, delivery_.from),
+                                            {delivery_.to_listing, delivery_.to}}) {
+            if (!listing) continue;
+            const auto& end = traffic_.history.listing(*listing).end;
+            if (!end || end->status != 0) return failure_in_words(name, end ? &*end : nullptr);
+        }
+        return "";
     }
 
     /// Drops the inputs before the group's start position. A group may start at any offset, unless
@@ -269,7 +296,7 @@ private:
     void allow_for_blind(std::int64_t blind_inputs, std::int64_t blind_outputs) {
         has_blind_ = blind_inputs + blind_outputs > 0;
         if (delivery_.to.empty()) blind_outputs += traffic_.history.damaged_lines();
-        const bool compares_nothing = lacks_report() || has_no_match();
+        const bool compares_nothing = lacks_report() || has_no_match() || !failed_listing().empty();
         const std::int64_t explained =
             compares_nothing ? sum_.lost : std::min(sum_.lost, blind_outputs);
         sum_.lost -= explained;
@@ -286,7 +313,10 @@ private:
 
     /// Returns the reason why neither guarantee can be checked completely, if there is one.
     std::string common_doubt() const {
-        for (const std::string& topic : {delivery_.from, delivery_.topics().front()}) {
+        if (std::string failure = failed_listing(); !failure.empty()) return failure;
+        if (delivery_.from_listing && inputs_.empty()) return delivery_.from + " printed nothing";
+        for (const std::string& topic : {delivery_.reads_topic() ? delivery_.from : "",
+                                         delivery_.to_listing ? "" : delivery_.topics().front()}) {
             const bool is_needed = topic == delivery_.from || sum_.records == 0;
             if (is_needed && !topic.empty() && !traffic_.run.setup().topic(topic))
                 return fmt::format("the topic {} never existed", topic);
@@ -343,6 +373,11 @@ private:
         } else if (lacks_input) {
             of_loss = fmt::format("{} after {} of the feed's records, with more to come", end,
                                   sum_.records - sum_.behind);
+        } else if (sum_.behind > 0 && deadline_.postponed_in) {
+            of_loss = fmt::format(
+                "{} of {} records are pending, and {} still has unfinished records. To wait "
+                "longer, set `within` in the delivery",
+                sum_.behind, sum_.records, *deadline_.postponed_in);
         } else if (sum_.behind > 0) {
             of_loss = fmt::format("{} before it had come to {} of {} records", end, sum_.behind,
                                   sum_.records);

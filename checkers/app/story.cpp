@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/app/client_protocol.h"
+#include "checkers/app/listed_story.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::app {
@@ -51,6 +52,7 @@ public:
         const bool is_skipped = !delivery_.from.empty() && fetches_.empty();
         if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle() && !is_skipped)
             cause += ". Assize stopped the idle application: raise app.timeout if it needs longer";
+        if (delivery_.to_listing) return cause;
         const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(delivery_.topics()[0]);
         if (lacks_topic && case_.outputs.empty()) return "the topic " + to + " never existed";
         const std::vector<std::string> written = traffic_.topics_written();
@@ -129,19 +131,21 @@ private:
         verdict_.responsible = {party, std::move(evidence)};
     }
 
-    /// Blames the application if it usually marks its inputs as done too early. One early mark
+    /// Blames the application if it usually accepts its inputs too early. One early line
     /// proves nothing, because the library may have misled the application. Returns `fix` as the
     /// end of a sentence, unless the application evidently waits already.
     std::string unless_it_waits(std::string_view fix) {
         const Habit habit = habit_of(delivery_, traffic_);
-        if (habit.is_hasty()) {
-            blame(Party::kApplication,
-                  fmt::format("it {} {} of {} other records before {}",
-                              delivery_.from.empty() ? "accepted" : "committed the offsets of",
-                              habit.early, habit.all,
-                              delivery_.to.empty() ? "it had processed them"
-                                                   : "a broker had acknowledged their output"));
-        }
+        const std::string early =
+            fmt::format("{} of {} other records before {}", habit.early, habit.all,
+                        delivery_.to.empty() ? "it had processed them"
+                                             : "a broker had acknowledged their output");
+        if (habit.is_hasty() && delivery_.from.empty())
+            blame(Party::kApplication, "it accepted " + early);
+        if (habit.is_hasty() && !delivery_.from.empty())
+            blame(Party::kUnknown,
+                  "the client committed the offsets of " + early +
+                      ", and a commit can come from the application or from its library");
         if (!habit.waits()) return fmt::format(": {}", fix);
         return ". It did wait for all other records: check whether its library reported an error "
                "for this one";
@@ -318,6 +322,7 @@ private:
                                stop ? "then " + stop->what : "stayed");
         }
         constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
+        if (traffic_.history.faults().empty()) return std::string(kPassedWithoutFault);
         if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
         add_resumption(stop->moment.event, "goes on past it");
         const std::string advice = unless_it_waits(
@@ -390,9 +395,14 @@ private:
         };
         const auto again = std::find_if(fetches_.rbegin(), fetches_.rend(), is_between);
         const bool is_fetched_again = again != fetches_.rend();
+        // There can be many fetches between the two outputs. Start at the one behind the first.
+        sim::EventId fetched = is_fetched_again ? fetches_.front().event : first.event;
+        for (const Fetch& each : fetches_) {
+            if (is_fetched_again && each.event < std::min(first.event, again->event))
+                fetched = each.event;
+        }
         const AppHistory::Stop* stop =
-            is_fetched_again ? first_stop_between(std::prev(again.base(), 2)->event, again->event)
-                             : first_stop_between(first.event, second.event);
+            first_stop_between(fetched, is_fetched_again ? again->event : second.event);
         add_stop(stop);
         if (!is_fetched_again) {
             if (stop)
@@ -420,7 +430,7 @@ private:
             return "the application sent it again itself: a send that timed out may still be "
                    "written, so leave retries to the idempotent producer";
         }
-        step(std::prev(again.base(), 2)->event, "the application gets it");
+        step(fetched, "the application gets it");
         step(again->event, "it gets it again");
         const std::string how = stop ? stop->what : "its consumer went back or lost the partition";
         if (is_in_transaction && commits_in_transactions()) {
@@ -472,7 +482,7 @@ private:
     }
 
     void add_stop(const AppHistory::Stop* stop) {
-        if (stop) step(stop->moment.event, "");
+        if (stop) add_steps_of(*stop, verdict_);
     }
 
     void add_resumption(sim::EventId after, std::string role) {
@@ -502,11 +512,12 @@ private:
 
     std::string name_of_input() const {
         if (delivery_.to.empty()) return traffic_.name_of(input_);
-        if (delivery_.from.empty()) return fmt::format("record \"{}\"", identity());
+        if (!delivery_.reads_topic()) return fmt::format("record \"{}\"", identity());
         return fmt::format("record \"{}\" at {}", identity(), traffic_.name_of(input_));
     }
 
     std::string output_in_words() const {
+        if (delivery_.to_listing) return fmt::format("the line {} in {}", identity(), delivery_.to);
         if (!delivery_.to.empty())
             return fmt::format("a committed record \"{}\" in {}", identity(), delivery_.to);
         const std::string& partition = book_.partition_name(input_.partition);
@@ -529,11 +540,17 @@ private:
 
 std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,
                       PropertyVerdict& verdict) {
+    // A loss in the cluster and a record that was never fetched do not depend on the commands.
+    const bool is_in_kafka = lost_by_cluster(lost, traffic) ||
+                             (delivery.reads_topic() && traffic.fetches_of(lost.input).empty());
+    if (delivery.has_listing() && !is_in_kafka)
+        return tell_listed_loss(lost, delivery, traffic, verdict);
     return Story(lost, delivery, traffic, verdict).tell_loss();
 }
 
 std::string tell_repeat(const Case& repeated, const DeliveryRule& delivery, const Traffic& traffic,
                         PropertyVerdict& verdict) {
+    if (delivery.to_listing) return tell_listed_repeat(repeated, delivery, traffic, verdict);
     return Story(repeated, delivery, traffic, verdict).tell_repeat();
 }
 

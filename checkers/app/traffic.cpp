@@ -40,7 +40,13 @@ std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::s
 
 }  // namespace
 
+bool is_framework_topic(const std::string& topic) {
+    return topic.starts_with('_') || topic.ends_with("-changelog") ||
+           topic.ends_with("-repartition");
+}
+
 std::vector<std::string> DeliveryRule::topics() const {
+    if (to_listing) return {to};
     std::vector<std::string> all;
     for (std::size_t begin = 0, end = 0; end != to.npos; begin = end + kOr.size()) {
         end = to.find(kOr, begin);
@@ -73,6 +79,7 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
 // --- Inputs and outputs.
 
 std::vector<Item> Traffic::inputs_of(const DeliveryRule& delivery) const {
+    if (delivery.from_listing) return by_identity(lines_of(*delivery.from_listing));
     if (!delivery.from.empty()) return by_identity(records_of({delivery.from}, delivery));
     std::vector<Item> items;
     for (const AppHistory::Accepted& each : history.accepted())
@@ -82,7 +89,9 @@ std::vector<Item> Traffic::inputs_of(const DeliveryRule& delivery) const {
 
 std::vector<Item> Traffic::outputs_of(const DeliveryRule& delivery) const {
     std::vector<Item> items = assumed_outputs(delivery);
-    for (const Item& each : records_of(delivery.topics(), delivery)) items.push_back(each);
+    std::ranges::copy(delivery.to_listing ? lines_of(*delivery.to_listing)
+                                          : records_of(delivery.topics(), delivery),
+                      std::back_inserter(items));
     const auto lines = history.processed().find({delivery.group, delivery.from});
     if (lines == history.processed().end()) return by_identity(std::move(items));
     for (const AppHistory::Processed& each : lines->second) {
@@ -95,6 +104,15 @@ std::vector<Item> Traffic::outputs_of(const DeliveryRule& delivery) const {
                          .offset = each.offset});
     }
     return by_identity(std::move(items));
+}
+
+std::vector<Item> Traffic::lines_of(std::int32_t listing) const {
+    return sim::collect<Item>(history.listing(listing).lines, [](const AppHistory::Accepted& each) {
+        return Item{.identity = each.identity,
+                    .presence = Presence::kPresent,
+                    .event = each.line.event,
+                    .is_listed = true};
+    });
 }
 
 /// Returns an output for each input below the offset at which its group started. The scenario says
@@ -283,27 +301,37 @@ std::optional<DeliveryRule> Traffic::apparent_pipeline() const {
             if (send.invoked_at_all()) add(writes, book.word(send.topic), send.invoked, 1);
         }
     }
-    const auto is_internal = [](const std::string& topic) {
-        return topic.starts_with('_') || topic.ends_with("-changelog") ||
-               topic.ends_with("-repartition");
-    };
     // Among the many topics of a test suite, two have similar numbers of records by chance.
     const auto inputs =
-        std::ranges::count_if(reads, [&](auto& each) { return !is_internal(each.first); });
+        std::ranges::count_if(reads, [&](auto& each) { return !is_framework_topic(each.first); });
     if (inputs != 1) return std::nullopt;
     for (const std::string& to : topics_written()) {
-        if (is_internal(to) || reads.contains(to) || !writes.contains(to)) continue;
+        if (is_framework_topic(to) || reads.contains(to) || !writes.contains(to)) continue;
         const Use& out = writes.at(to);
         for (const auto& [from, in] : reads) {
             const bool is_similar = out.records * 2 >= in.records && in.records * 2 >= out.records;
-            if (!is_internal(from) && in.first < out.first && is_similar)
+            if (!is_framework_topic(from) && in.first < out.first && is_similar)
                 return DeliveryRule{.from = from, .to = to};
         }
     }
     return std::nullopt;
 }
 
+std::optional<std::string> Traffic::topic_with_postponed_work(const DeliveryRule& delivery) const {
+    const std::vector<std::string> read = topics_read();
+    for (const std::string& topic : topics_written()) {
+        if (is_framework_topic(topic) || topic == delivery.from || !sim::contains(read, topic))
+            continue;
+        const std::vector<std::uint32_t> groups = groups_of({topic, ""});
+        for (const Item& each : records_in(topic)) {
+            if (each.presence == Presence::kPresent && !is_committed(each, groups)) return topic;
+        }
+    }
+    return std::nullopt;
+}
+
 std::string Traffic::name_of(const Item& item) const {
+    if (item.is_listed) return "a line of the command";
     if (item.is_assumed) return "an offset from before the start";
     if (item.partition != state::kNoNumber)
         return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/app/app_history.h"
+#include "checkers/core/delivery_summary.h"
 #include "checkers/properties/run_state.h"
 
 namespace assize::checkers::app {
@@ -31,10 +32,28 @@ struct DeliveryRule {
     bool is_default = false;
     enum class Order : std::uint8_t { kNone, kKey, kPartition };
     Order order = Order::kNone;
+    /// If one of these is set, the lines of that listing take the place of a topic, and `from` or
+    /// `to` is the command in backticks.
+    std::optional<std::int32_t> from_listing = std::nullopt;
+    std::optional<std::int32_t> to_listing = std::nullopt;
+    /// The time after which a missing output is lost, if the scenario states it.
+    std::optional<sim::Duration> within = std::nullopt;
+
+    bool has_listing() const { return from_listing || to_listing; }
+    /// Returns true if the inputs are the records of a topic.
+    bool reads_topic() const { return !from.empty() && !from_listing; }
 
     static constexpr std::string_view kOr = " or ";
     /// Returns the topics in `to`, or a single empty name if `to` is empty.
     std::vector<std::string> topics() const;
+};
+
+/// A result that must be the same as in a run without faults.
+struct ResultRule {
+    std::string of;  // A topic, or the command of `listing` in backticks.
+    enum class Comparison : std::uint8_t { kRecords, kDistinctRecords, kLastValuePerKey };
+    Comparison compare = Comparison::kRecords;
+    std::optional<std::int32_t> listing = std::nullopt;
 };
 
 struct AppSetup {
@@ -51,6 +70,12 @@ struct AppSetup {
     std::map<std::string, std::map<std::string, std::int64_t>> start_offsets = {};
     /// The position of each ID among the `sending` lines of the application's report file.
     std::map<std::string, std::int64_t> sending = {};
+    /// The timeout of the table [app], or std::nullopt if the scenario has no such table.
+    std::optional<sim::Duration> timeout = std::nullopt;
+    std::vector<ResultRule> results = {};
+    /// The results of the runs without faults. The list is empty in such a run itself.
+    std::vector<ObservedResults> references = {};
+    std::string check = {};  // The scenario's check in backticks, or an empty string.
 };
 
 /// Whether a consumer with isolation.level=read_committed can read a record at the end of the run.
@@ -82,6 +107,7 @@ struct Item {
     /// True for the output that is assumed for an input below the offset at which its group
     /// started.
     bool is_assumed = false;
+    bool is_listed = false;  // True for a line of a listing.
 };
 
 using Items = std::span<const Item>;
@@ -95,6 +121,9 @@ struct Fetch {
     state::SendRef send;
 };
 
+/// Returns true for a topic of a tool or a framework, such as _schemas or a changelog.
+bool is_framework_topic(const std::string& topic);
+
 /// The records that a real application has consumed and produced, according to the ledger and the
 /// AppHistory.
 /// Requires: The arguments outlive this object and receive no more events.
@@ -105,6 +134,9 @@ public:
     /// These functions return the items of a delivery, sorted by identity and then by time.
     std::vector<Item> inputs_of(const DeliveryRule& delivery) const;
     std::vector<Item> outputs_of(const DeliveryRule& delivery) const;
+
+    /// Returns the records of a topic, and the sends to it that are in no log.
+    std::vector<Item> records_in(const std::string& topic) const { return records_of({topic}, {}); }
 
     /// Returns all fetches that returned the offset of `input`, in chronological order.
     std::vector<Fetch> fetches_of(const Item& input) const;
@@ -131,6 +163,10 @@ public:
     /// topic, which the real consumers do not read. Internal topics, such as _schemas and the
     /// topics of Kafka Streams, do not count.
     std::optional<DeliveryRule> apparent_pipeline() const;
+    /// Returns a topic that the application both writes and reads, and in which it has not
+    /// committed all records. It may have postponed work there, as in a retry topic. The
+    /// input of the delivery does not count.
+    std::optional<std::string> topic_with_postponed_work(const DeliveryRule& delivery) const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;
 
@@ -144,6 +180,7 @@ private:
     std::vector<Item> records_of(const std::vector<std::string>& topics,
                                  const DeliveryRule& delivery) const;
     std::vector<Item> assumed_outputs(const DeliveryRule& delivery) const;
+    std::vector<Item> lines_of(std::int32_t listing) const;
     Presence presence_of(const state::RecordLocation& location) const;
 
     std::vector<std::vector<const state::ReadSpan*>> spans_;  // By partition.

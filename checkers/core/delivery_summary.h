@@ -34,6 +34,29 @@ struct DeliverySummary {
     std::vector<std::string> causes = {};
 };
 
+/// A record of a result, in printable form. A line of a command has an empty key, unless the last
+/// value of each key is compared.
+struct ResultRecord {
+    std::string key;
+    std::string value;
+    auto operator<=>(const ResultRecord&) const = default;
+};
+
+/// The results of a real application in one run (see [[app.result]] in docs/services.md).
+struct ObservedResults {
+    std::string problem = {};  // The reason why the results are not known, or an empty string.
+    std::uint64_t input = 0;   // A hash of the records that the scenario's producers have written.
+    std::vector<std::vector<ResultRecord>> results = {};  // Each result is sorted.
+};
+
+/// The comparison of one result with the result of the runs without faults.
+struct ResultSummary {
+    std::string of;            // A topic, or a command in backticks.
+    std::int64_t records = 0;  // The number of records that were expected, or of keys.
+    std::int64_t differing = 0;
+    std::vector<std::string> examples = {};  // Sentences about the first differences.
+};
+
 /// A check that was not performed, because the session did not ask for it or because the run is
 /// missing the necessary events.
 struct MissingCheck {

@@ -9,7 +9,7 @@ namespace assize::checkers {
 /// The guarantees that the checkers verify, sorted by name.
 // clang-format off
 enum class Property : std::uint8_t {
-    kAppAtLeastOnce, kAppAtMostOnce, kAppOrder, kAppProgress,
+    kAppAtLeastOnce, kAppAtMostOnce, kAppCheck, kAppOrder, kAppProgress, kAppResult,
     kAtomicity,
     kClientProtocol, kClientUnderstood,
     kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,

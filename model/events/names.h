@@ -56,6 +56,7 @@ enum class ProcessRole : std::uint8_t {
     kConsumer,
     kFinalReader,
     kApplication,
+    kService,  // A program beside the application, such as its database.
 };
 
 /// Returns the role of a process. Assize names each process after its role, as in "broker-1".
@@ -64,7 +65,7 @@ constexpr ProcessRole role_of_process(std::string_view name) {
     constexpr std::pair<std::string_view, ProcessRole> kPrefixes[] = {
         {"broker-", kBroker},      {"controller-", kController}, {"zookeeper-", kZooKeeper},
         {"producer-", kProducer},  {"consumer-", kConsumer},     {"share-consumer-", kConsumer},
-        {"reader-", kFinalReader}, {"app-", kApplication}};
+        {"reader-", kFinalReader}, {"app-", kApplication},       {"service-", kService}};
     for (const auto& [prefix, role] : kPrefixes) {
         if (name.starts_with(prefix)) return role;
     }

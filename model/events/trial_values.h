@@ -66,4 +66,9 @@ enum class AppEnd : std::uint8_t {
 };
 ENUM_NAMES(AppEnd);
 
+/// The commands of a scenario whose ends matter for the verdict. A listing prints the inputs or the
+/// outputs of the application, one on each line.
+enum class AppCommand : std::uint8_t { kLoad, kListing, kCheck };
+ENUM_NAMES(AppCommand);
+
 }  // namespace assize::model

@@ -241,6 +241,13 @@ static void members(JsonMembers& json, checkers::DeliverySummary& summary) {
     json.required("causes", summary.causes);
 }
 
+static void members(JsonMembers& json, checkers::ResultSummary& summary) {
+    json.required("of", summary.of);
+    json.required("records", summary.records);
+    json.required("differing", summary.differing);
+    json.required("examples", summary.examples);
+}
+
 static void members(JsonMembers& json, checkers::MissingCheck& check) {
     json.required("sentence", check.sentence);
     json.required("lines", check.lines);
@@ -380,6 +387,8 @@ static void members(JsonMembers& json, RunSummary& run) {
         json.optional("deliveries", run.verdict.deliveries);
         json.optional("missing_checks", run.verdict.missing_checks);
     }
+    json.optional("results", run.verdict.results, !run.verdict.results.empty());
+    json.optional("app_unchecked", run.verdict.is_app_unchecked, run.verdict.is_app_unchecked);
     json.optional("errors", run.verdict.errors);
     json.if_any("clients", run.verdict.clients);
     json.required("stats", run.stats);

@@ -206,6 +206,8 @@ std::string outcome_in_words(const Lead& lead, const Verdict& verdict) {
     using enum checkers::Result;
     const checkers::Result result = result_with_command(verdict);
     std::vector<std::string> clauses;
+    if (verdict.is_app_unchecked && !verdict.command_failure)
+        clauses.emplace_back("the results of the application were not checked");
     if (verdict.command_failure && lead.kind != Lead::Kind::kCommand)
         clauses.emplace_back(verdict.command_failure->was_stopped ? "the command was stopped"
                                                                   : "the command failed");

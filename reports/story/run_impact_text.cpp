@@ -180,7 +180,8 @@ private:
         std::vector<SummaryText> all = summaries_of(verdict_);
         if (verdict_.clients)
             std::ranges::move(in_words(*verdict_.clients),
-                              inserter(all, all.begin() + std::ssize(verdict_.deliveries)));
+                              inserter(all, all.begin() + std::ssize(verdict_.deliveries) +
+                                                std::ssize(verdict_.results)));
         for (std::size_t i = 0; i < std::min(all.size(), kMaxSummaries); ++i) {
             add(all[i].text);
             const std::vector<std::string>& causes = all[i].causes;

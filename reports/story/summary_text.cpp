@@ -197,6 +197,13 @@ SummaryText in_words(const checkers::PipelineSummary& summary) {
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
+    for (const checkers::ResultSummary& each : verdict.results) {
+        summaries.push_back(
+            {fmt::format("{} has {} as in the run without faults ({})", each.of,
+                         each.differing == 0 ? "the same result" : "not the same result",
+                         count_of(each.records, "record")),
+             each.examples});
+    }
     for (const auto& each : verdict.pipelines) summaries.push_back(in_words(each));
     for (const checkers::ErrorSummary& each : verdict.errors) {
         if (each.outcome != "fail" || each.applied == 0) continue;

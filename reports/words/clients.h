@@ -26,6 +26,9 @@ inline constexpr EventWords kClientWords[] = {
      "read {from..end}", Mark::kDelivery, kHigh, kPartition},
 
     {RecordIdentified::kName, "", "{value} has the identity {identity}", "", Mark::kSend},
+    {RecordContentRead::kName, "", "{value} has the key {key} and the value {content}", "",
+     Mark::kDelivery},
+    {AppListed::kName, "", "listing {listing} has the line {line}", "listed", Mark::kDelivery},
     {AppAccepted::kName, "", "reports {identity} as accepted", "accepted", Mark::kPromise, kHigh,
      kRecords},
     {AppProcessed::kName, "", "reports {partition}@{offset} as processed by group {group}",

@@ -47,6 +47,12 @@ void add_plan_options(Command& command, PlanOptions& options) {
     add_caveat_policy(command, options.caveats);
 }
 
+void add_allow_commands(Command& command) {
+    command.flag(
+        "--allow-commands", permissions().commands,
+        "Run the commands in the scenario's [app] table, such as its setup and its services");
+}
+
 void add_strict(Command& command, bool& strict) {
     command.flag("--strict", strict,
                  "Also fail (exit code 1) if records were lost, duplicated, skipped or "

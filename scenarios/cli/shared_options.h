@@ -29,6 +29,7 @@ void add_broker_config(Command& command, std::optional<std::string>& path);
 void add_plan_options(Command& command, PlanOptions& options);
 
 /// Adds --strict.
+void add_allow_commands(Command& command);
 void add_strict(Command& command, bool& strict);
 /// Adds --allow and --deny.
 void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy);

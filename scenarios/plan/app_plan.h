@@ -30,8 +30,9 @@ enum class DeliveryGuarantee : std::uint8_t { kExactlyOnce, kAtLeastOnce, kAtMos
 enum class DeliveryOrder : std::uint8_t { kKey, kPartition };
 
 /// A delivery guarantee of the application. It states how often each input reaches the output.
-/// Invariant: Exactly one of `to` and `group` is set. If `group` is set, `from` is set too. If `to`
-/// is set, AppPlan::identity has entries for the input and output topics.
+/// Invariant: Exactly one of `to`, `to_command` and `group` is set, and at most one of `from` and
+/// `from_command`. If `group` is set, `from` is set too. Otherwise AppPlan::identity has entries
+/// for the input and output topics.
 struct DeliveryPlan {
     /// The input topic. If this is empty, the inputs do not come from a topic. They are the ids
     /// that the application reports as accepted.
@@ -42,8 +43,51 @@ struct DeliveryPlan {
     std::optional<std::string> group = std::nullopt;
     DeliveryGuarantee guarantee = DeliveryGuarantee::kExactlyOnce;
     std::optional<DeliveryOrder> order = std::nullopt;
+    /// These commands take the place of a topic. They print one identity on each line.
+    std::optional<std::string> from_command = std::nullopt;
+    std::optional<std::string> to_command = std::nullopt;
+    /// The time for which a missing output is waited for. The default is AppPlan::timeout.
+    std::optional<sim::Duration> within = std::nullopt;
     bool operator==(const DeliveryPlan&) const = default;
 };
+
+enum class ResultComparison : std::uint8_t { kRecords, kDistinctRecords, kLastValuePerKey };
+
+/// A result of the application that must be the same as in a run without faults.
+/// Invariant: Exactly one of `topic` and `command` is set.
+struct ResultPlan {
+    std::optional<std::string> topic = std::nullopt;
+    std::optional<std::string> command = std::nullopt;  // Each line that it prints is a record.
+    ResultComparison compare = ResultComparison::kRecords;
+    std::optional<sim::Duration> within = std::nullopt;  // See DeliveryPlan::within.
+    bool operator==(const ResultPlan&) const = default;
+};
+
+/// The sign that a program has started.
+struct ReadyPlan {
+    std::int32_t port = 0;  // The program listens on this TCP port of 127.0.0.1.
+    bool operator==(const ReadyPlan&) const = default;
+};
+
+enum class ServiceKind : std::uint8_t { kPostgres };
+inline constexpr std::size_t kMaxServices = 16;
+
+/// A program that Assize starts before the application, such as its database.
+/// Invariant: Exactly one of `kind` and `command` is set. `ready` is set only with `command`.
+struct ServicePlan {
+    std::string name = {};
+    std::optional<ServiceKind> kind = std::nullopt;
+    std::optional<std::string> command = std::nullopt;
+    std::optional<ReadyPlan> ready = std::nullopt;
+
+    /// Returns the name of its simulated process and host, such as "service-db".
+    std::string process() const { return "service-" + name; }
+    bool has_port() const { return kind || ready; }
+    bool operator==(const ServicePlan&) const = default;
+};
+
+/// The word that selects every request to a service, whatever its command is.
+inline constexpr std::string_view kAnyCommand = "any";
 
 /// When an `assize serve` session ends. A session always ends when all instances of the user's
 /// application have exited. With kCaughtUp, it also ends when they have caught up with their input.
@@ -62,8 +106,30 @@ struct AppPlan {
     std::vector<DeliveryPlan> deliveries = {};
     /// The committed offsets that the application finds at its start, by group and by partition.
     std::map<std::string, std::map<std::string, std::int64_t>> offsets = {};
+    std::vector<ServicePlan> services = {};
+    std::vector<ResultPlan> results = {};
+    // All commands of a scenario are run by `sh -c`.
+    std::optional<std::string> setup = std::nullopt;  // It runs before the application starts.
+    std::optional<std::string> load = std::nullopt;   // It runs beside the application.
+    std::optional<std::string> check = std::nullopt;  // It runs after the application has ended.
+    std::optional<ReadyPlan> ready = std::nullopt;    // `load` waits for it.
+    /// The working folder of the commands, which is the folder of the scenario. A relative path
+    /// starts at the working folder of Assize, as the paths in COMMAND do.
+    std::string folder = {};
     bool operator==(const AppPlan&) const = default;
 };
+
+/// Returns the distinct commands that print the inputs, outputs or results of the application. The
+/// number of a listing is its index.
+std::vector<std::string> listings_of(const AppPlan& app);
+/// Returns all commands of the table, which may run only with --allow-commands.
+std::vector<std::string> commands_of(const AppPlan& app);
+/// Returns the service that has this name, or whose process has this name, or null.
+const ServicePlan* find_service(const std::optional<AppPlan>& app, std::string_view name);
+/// Returns the name of an environment variable about a service, such as "DB_PORT" for "PORT".
+std::string variable_of(const ServicePlan& service, std::string_view subject);
+/// Returns true if `command`, which is in upper case, is the one that `wanted` selects.
+bool is_wanted_command(std::string_view wanted, std::string_view command);
 
 /// Returns the name of one instance ("copy") of the user's application, such as "app-1". Instances
 /// are counted from 1. The instance's process and its host both have this name.

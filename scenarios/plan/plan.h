@@ -262,7 +262,8 @@ std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline);
 
 /// A pattern that matches either events in the trace, or the Kafka requests and responses of the
 /// user's application.
-/// Invariant: Exactly one of `event`, `request` and `response` is not empty.
+/// Invariant: Exactly one of `event`, `request` and `response` is not empty. With `service`, all
+/// three may be empty.
 struct EventPattern {
     std::string event = {};                   // The name of the event, such as "batch_appended".
     std::optional<Target> by = std::nullopt;  // The process that emits the event.
@@ -283,6 +284,9 @@ struct EventPattern {
     /// first sent a request of this API. After each match, the instance must send such a request
     /// again.
     std::string after = {};
+    /// If this is set, the messages between the application and this service match. `request` and
+    /// `response` are then commands (see is_wanted_command()). Without them, each message matches.
+    std::string service = {};
 
     bool concerns_app() const { return event.empty(); }
     bool operator==(const EventPattern&) const = default;
@@ -428,7 +432,7 @@ inline bool has_traffic(const Plan& plan) {
 /// Returns true if `assize serve` stops once the user's application has caught up with its input.
 /// Requires: The plan has an application.
 inline bool ends_when_caught_up(const Plan& plan) {
-    return !plan.producers.empty() && plan.app->until != AppUntil::kExit;
+    return (!plan.producers.empty() || plan.app->load) && plan.app->until != AppUntil::kExit;
 }
 /// Returns true if any simulated producer or pipeline writes in transactions.
 bool has_transactions(const Plan& plan);

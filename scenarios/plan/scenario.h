@@ -111,11 +111,12 @@ struct ProducerScenario {
     std::optional<SendRule> rule = std::nullopt;
     std::optional<ResendPlan> resend = std::nullopt;
     std::string user = {};
-    /// RecordTemplate describes the next four fields.
+    /// RecordTemplate describes the next five fields.
     std::optional<std::string> key = std::nullopt;
     std::optional<std::string> value = std::nullopt;
     std::map<std::string, std::string> headers = {};
     std::vector<std::string> lines = {};
+    std::vector<BinaryRecord> binary_records = {};
 
     bool operator==(const ProducerScenario&) const = default;
 };

@@ -114,7 +114,9 @@ std::vector<std::string> names_of_all(const Scenario& scenario) {
     std::vector<std::string> names = names_of_nodes(scenario);
     std::ranges::move(names_of_clients(scenario), std::back_inserter(names));
     std::ranges::move(names_of_copies(scenario.app), std::back_inserter(names));
-    if (scenario.app) names.emplace_back(kAppTarget);
+    if (!scenario.app) return names;
+    names.emplace_back(kAppTarget);
+    for (const ServicePlan& each : scenario.app->services) names.push_back(each.name);
     return names;
 }
 
@@ -245,7 +247,8 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
     if (scenario.real_clients && is_known_only_in_a_session(*target)) return "";
     if (target->kind == Kind::kName) {
         const std::vector<std::string> names = names_of_all(scenario);
-        const bool there = sim::contains(names, target->name);
+        const bool there =
+            sim::contains(names, target->name) || find_service(scenario.app, target->name);
         return there ? "" : no_such_target(text, scenario);
     }
     if (target->kind == Kind::kRack) return validate_rack(target->name, scenario);

@@ -33,7 +33,8 @@ const fault::CreateTopic* drawn_creation(const FaultPlan& plan) {
 
 bool needs_responses(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
-    return message && message->side == fault::Message::Side::kResponse && !message->is_in_broker();
+    return message && message->side == fault::Message::Side::kResponse &&
+           !message->is_in_broker() && !message->service;
 }
 
 FaultAction aimed_at_copy(FaultAction action, std::string_view copy) {
@@ -139,7 +140,7 @@ bool FaultDriver::is_due(const FaultProgress& course, const EventPattern& patter
     const bool concerns_copy = previous.action &&
                                std::holds_alternative<fault::Message>(*previous.action) &&
                                std::ranges::any_of(effect.targets, is_name_of_copy);
-    const std::string_view sender = world_.simulation().trace().name(event.emitter->process);
+    const std::string_view sender = client_of(event, world_.simulation().trace());
     return !concerns_copy || std::ranges::count(effect.targets, sender) > 0;
 }
 
@@ -152,9 +153,8 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
     if (!is_due(course, begins.when, event) || !course.when->is_it(event)) return;
     course.state = FaultProgress::State::kTrying;
     sim::Simulation& simulation = world_.simulation();
-    if (begins.when.concerns_app()) {
-        course.action =
-            aimed_at_copy(course.plan->action, simulation.trace().name(event.emitter->process));
+    if (begins.when.concerns_app() && is_name_of_copy(client_of(event, simulation.trace()))) {
+        course.action = aimed_at_copy(course.plan->action, client_of(event, simulation.trace()));
     }
     // Schedule the start even if the delay is zero, because the triggering event is still being
     // handled.

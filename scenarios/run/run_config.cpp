@@ -1,5 +1,7 @@
 #include "scenarios/run/run_config.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <limits>
@@ -439,7 +441,8 @@ checkers::RunConfig run_config(const Plan& plan) {
         for (const SendPlan& send : producer.sends) {
             largest = std::max(largest, send.value_bytes);
         }
-        if (producer.content && producer.content->value) {
+        if (producer.content &&
+            (producer.content->value || !producer.content->binary_records.empty())) {
             largest = static_cast<std::int32_t>(largest_value_of(*producer.content));
         }
     }

@@ -15,8 +15,9 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::string_view kAllFiles[] = {
-    kPlanFile,   kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile, kTimelineTextFile,
-    kReportFile, kSessionFile, kOutlineFile, kMetricsFile, kAppReportFile,   kNodesFolder,
+    kPlanFile,         kVerdictFile, kHistoryFile, kTraceFile,   kTimelineSvgFile,
+    kTimelineTextFile, kReportFile,  kSessionFile, kOutlineFile, kMetricsFile,
+    kAppReportFile,    kLogsFolder,  kResultsFile, kNodesFolder,
 };
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,
@@ -42,7 +43,7 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
     }
     for (const std::string_view file : kAllFiles) {
         const fs::path old = folder.path_of(file);
-        if (file == kNodesFolder) fs::remove_all(old, error);
+        if (file == kNodesFolder || file == kLogsFolder) fs::remove_all(old, error);
         if (!error) fs::remove(old, error);
         TRY(outcome(old, "replace", error));
     }

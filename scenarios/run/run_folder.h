@@ -52,7 +52,10 @@ inline constexpr std::string_view kOutlineFile = "outline.json";  // Written onl
 inline constexpr std::string_view kSessionFile = "session.bin";
 /// The application's report (ASSIZE_REPORT), if it wrote one.
 inline constexpr std::string_view kAppReportFile = "app_report.txt";
-inline constexpr std::string_view kMetricsFile = "metrics.txt";  // Written only with --metrics.
+/// The folder with the output of the application's services and of the scenario's commands.
+inline constexpr std::string_view kLogsFolder = "logs";
+inline constexpr std::string_view kResultsFile = "results.json";  // Only with [[app.result]].
+inline constexpr std::string_view kMetricsFile = "metrics.txt";   // Written only with --metrics.
 /// The logs and settings of real Kafka nodes, if the run has any.
 inline constexpr std::string_view kNodesFolder = "nodes";
 /// The file in that folder with the nodes' system calls, if they ran in virtual time.

@@ -15,6 +15,7 @@
 #include "scenarios/plan/format/java_properties.h"
 #include "scenarios/plan/format/units.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/app/programs.h"
 #include "scenarios/serve/app/virtual_time_runner.h"
 #include "scenarios/serve/http/access.h"
 #include "scenarios/serve/plan_with_listeners.h"
@@ -326,6 +327,8 @@ ExitCode run_serve(ServeOptions options, const CommonOptions& common) {
                            "this scenario tests an application; add its command after the options: "
                            "-- COMMAND [ARG...]");
     }
+    if (const auto checked = serve::check_programs(plan->app); !checked)
+        return print_error_lines(checked.error().code, checked.error().why);
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     if (const auto prepared = prepare_real_nodes(*plan, options, common); !prepared)
         return print_error(prepared.error());

@@ -71,6 +71,7 @@ void SessionFrontend::on_ready(const serve::RealClients& clients, const serve::L
     if (!processes_) return;
     if (!clients.application()) return processes_->follow(1, {.is_signalled = is_signalled_});
     watch_.emplace(clients, source);
+    has_given_references_ = options_.references.empty();
     processes_->adopt(*clients.application());
 }
 
@@ -112,7 +113,7 @@ void SessionFrontend::start_command() {
         file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
     open_report(path_.parent_path());
     const serve::CommandSetup setup{
-        options_.command, app_folder_, report_->path(),
+        app_folder_, report_->path(),
         common_.json ? os::StandardOutput::kToStandardError : os::StandardOutput::kShared};
     const World& world = clients_->world();
     if (options_.sockets) {
@@ -125,7 +126,10 @@ void SessionFrontend::start_command() {
     }
     std::function<void(const std::string&)> tell;
     if (clients_->application()) tell = [this](const std::string& line) { say_now(line); };
-    processes_.emplace(*runner_, options_.command.front(), tell);
+    options_.programs.log_in(path_.parent_path() / kLogsFolder);
+    processes_.emplace(*runner_, options_.programs, tell);
+    if (clients_->application())
+        stages_.emplace(options_.programs.plan(), *runner_, options_.programs, *processes_);
 }
 
 void SessionFrontend::publish_control() {
@@ -202,13 +206,18 @@ std::vector<serve::Input> SessionFrontend::poll() {
         std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
     std::vector<serve::Input> inputs =
         processes_->take_exits(is_asked ? serve::kCommandGrace : grace);
-    if (!inputs.empty() || app.end()) return inputs;
-    if (is_asked) {
+    if (!std::exchange(has_given_references_, true)) {
+        inputs.push_back(
+            {.kind = serve::Input::Kind::kReferences,
+             .frame = model::wire::Bytes::copy_of(std::as_bytes(std::span(options_.references)))});
+    }
+    if (!inputs.empty()) return inputs;
+    if (is_asked && !app.end()) {
         note_interruption();
         return {serve::Application::input_of({model::AppEnd::kInterrupted, false})};
     }
-    if (auto due = watch_->look()) inputs.push_back(std::move(*due));
-    return inputs;
+    return stages_->advance(app, *watch_,
+                            LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested());
 }
 
 std::vector<serve::Input> SessionFrontend::take_report(bool has_ended) {
@@ -218,7 +227,9 @@ std::vector<serve::Input> SessionFrontend::take_report(bool has_ended) {
 }
 
 void SessionFrontend::on_turn() {
-    if (watch_) processes_->follow(*clients_->application());
+    if (!watch_) return;
+    processes_->follow(*clients_->application());
+    stages_->close_ports(*clients_->application());
 }
 
 bool SessionFrontend::is_over() {
@@ -233,7 +244,9 @@ bool SessionFrontend::is_over() {
 
 bool SessionFrontend::is_app_over() {
     const serve::Application& app = *clients_->application();
-    if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs)) return false;
+    if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs) ||
+        !stages_->is_over(app))
+        return false;
     if (processes_->forced_stop()) command_failure_ = processes_->forced_stop();
     if (app.end()->reason == model::AppEnd::kFailed && processes_->last_error())
         command_failure_ = processes_->last_error();

@@ -15,8 +15,7 @@
 #include <vector>
 
 #include "scenarios/console/common_options.h"
-#include "scenarios/serve/app/app_processes.h"
-#include "scenarios/serve/app/app_watch.h"
+#include "scenarios/serve/app/app_stages.h"
 #include "scenarios/serve/app/virtual_time_runner.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 #include "scenarios/serve/sockets/report_file.h"
@@ -41,6 +40,8 @@ struct SessionFrontendOptions {
     bool ends_with_input;
     /// The result of prepare_virtual_time(), or null if the command runs in real time.
     os::PrivateFolder sockets;
+    serve::Programs& programs;
+    std::string references;  // The result of run_references(), or an empty string.
 };
 
 /// The user-facing part of an `assize serve` session. It prints the address and the faults, runs
@@ -86,6 +87,8 @@ public:
     const std::optional<std::string>& file_error() const { return file_error_; }
 
     const std::optional<serve::CommandFailure>& command_failure() const { return command_failure_; }
+    /// Returns the end of the log of the service or the setup that has failed, or an empty string.
+    std::string end_of_failed_log() const { return processes_ ? processes_->end_of_log() : ""; }
     /// Returns true if a signal ended the session while its command was running.
     bool was_interrupted() const { return was_interrupted_; }
 
@@ -120,7 +123,9 @@ private:
     serve::VirtualTimeRunner* in_virtual_time_ = nullptr;  // The same object, or null.
     std::set<std::string> printed_obstacles_;
     std::optional<serve::AppProcesses> processes_;
-    std::optional<serve::AppWatch> watch_;  // Set if the plan has an [app] table.
+    std::optional<serve::AppWatch> watch_;    // Set if the plan has an [app] table.
+    std::optional<serve::AppStages> stages_;  // Likewise.
+    bool has_given_references_ = false;       // To the current cluster.
     bool has_warned_ = false;  // True once we have warned that the command has sent no request.
     bool was_interrupted_ = false;
     std::optional<serve::CommandFailure> command_failure_;

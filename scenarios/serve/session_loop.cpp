@@ -24,6 +24,7 @@
 #include "scenarios/plan/format/units.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/app/references.h"
 #include "scenarios/serve/control/steering.h"
 #include "scenarios/serve/gateway/real_clients.h"
 #include "scenarios/serve/http/server.h"
@@ -32,6 +33,7 @@
 #include "scenarios/serve/session_frontend.h"
 #include "scenarios/serve/sockets/live_report.h"
 #include "scenarios/serve/sockets/live_source.h"
+#include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/stopwatch.h"
 
@@ -45,8 +47,8 @@ class SessionLoop {
 public:
     /// `plan` is the plan from the user's files. `served` is the same plan after with_listeners().
     SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
-                serve::SocketSecurity security, os::PrivateFolder config,
-                const ServeOptions& options, const CommonOptions& common);
+                serve::SocketSecurity security, os::PrivateFolder config, serve::Programs& programs,
+                std::string references, const ServeOptions& options, const CommonOptions& common);
 
     ExitCode serve_all();
 
@@ -57,7 +59,7 @@ private:
     sim::Result<ExitCode, ExitCode> serve_cluster();
     sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
     serve::SocketSecurity with_messages(serve::SocketSecurity security);
-    serve::LiveSourceOptions source_options();
+    serve::LiveSourceOptions source_options(serve::ServiceRelay& relay);
     std::string command_to_repeat(const std::string& plan_file) const;
     void before_verdict(RunResult& result, checkers::Requirements& required,
                         checkers::OutsideEvidence& outside);
@@ -87,7 +89,8 @@ private:
     serve::Steering steering_{source_};
     serve::LiveReport live_report_{
         [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
-    std::string reproduce_;                      // The command that replays the current cluster.
+    std::string results_;    // The content of kResultsFile for the current cluster.
+    std::string reproduce_;  // The command that replays the current cluster.
     std::optional<serve::RealClients> clients_;  // The clients of the current cluster.
     std::int64_t requests_ = 0;                  // The total number of requests to all clusters.
     std::optional<http::Server> server_;
@@ -95,6 +98,7 @@ private:
 
 SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                          serve::SocketSecurity security, os::PrivateFolder config,
+                         serve::Programs& programs, std::string references,
                          const ServeOptions& options, const CommonOptions& common)
     : plan_(plan),
       served_(served),
@@ -111,10 +115,12 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                 .command = options.command,
                 .length = format::read_duration(options.length.value_or("")),
                 .ends_with_input = options.ends_with_input,
-                .sockets = open.sockets},
+                .sockets = open.sockets,
+                .programs = programs,
+                .references = std::move(references)},
                common),
       source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
-              source_options()) {
+              source_options(programs.relay())) {
     header_.library = serve::library_imported_by(options.command);
     const bool is_loopback = os::kind_of_address(options.listen) == os::AddressKind::kLoopback;
     server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
@@ -126,7 +132,7 @@ serve::SocketSecurity SessionLoop::with_messages(serve::SocketSecurity security)
     return security;
 }
 
-serve::LiveSourceOptions SessionLoop::source_options() {
+serve::LiveSourceOptions SessionLoop::source_options(serve::ServiceRelay& relay) {
     const auto on_ready = [this] {
         steering_.begin(plan_, *clients_);
         session_.on_ready(*clients_, source_);
@@ -156,7 +162,8 @@ serve::LiveSourceOptions SessionLoop::source_options() {
             .take_report = take_report,
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused,
-            .run_clients = run_clients};
+            .run_clients = run_clients,
+            .relay = &relay};
 }
 
 ExitCode SessionLoop::serve_all() {
@@ -230,6 +237,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
 std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
     std::string words = "assize serve " + reports::for_shell(plan_file) + " --virtual-time" +
                         policy_options(options_.caveats, options_.strict) + permission_options();
+    if (permissions().commands) words += " --allow-commands";
     if (options_.traffic) words += " --traffic";
     if (options_.length) words += " --for " + reports::for_shell(*options_.length);
     if (options_.stuck_after)
@@ -242,6 +250,8 @@ std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
 void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& required,
                                  checkers::OutsideEvidence& outside) {
     requests_ += clients_->requests();
+    if (plan_.app && !plan_.app->results.empty())
+        results_ = serve::to_results_json(outside.observed);
     const bool concerns_test =
         steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
     const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
@@ -312,6 +322,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
         result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
     }
     auto written = folder.write(kPlanFile, plan_text_);
+    if (written && !results_.empty()) written = folder.write(kResultsFile, results_);
     if (written) written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());
     if (!result.has_verdict()) {
@@ -358,6 +369,7 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
     const bool is_failure = worse_of(judged, ExitCode::kCannotWrite) == judged;
     if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
         const auto status = static_cast<ExitCode>(failure->exit_status);
+        fmt::print(stderr, "{}", session_.end_of_failed_log());
         return print_error(is_failure ? judged : status, failure->what);
     }
     // If the user's command sent no Kafka request, the session fails even if faults were injected.
@@ -370,6 +382,21 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
                         ? "its connections were refused"
                         : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
                           "foreground, since its descendants end with it"));
+}
+
+/// Returns the results of the runs without faults, or an empty string if the session needs none.
+sim::Result<std::string, std::string> references_for(const Plan& plan, const ServeOptions& options,
+                                                     const CommonOptions& common) {
+    if (!plan.app || plan.app->results.empty() || options.is_reference) return "";
+    if (options.references) return os::read_whole_file(*options.references);
+    if (!common.quiet)
+        fmt::print(stderr,
+                   "assize: running the scenario twice without faults, to learn its results\n");
+    std::vector<std::string> words{options.virtual_time ? "--virtual-time"
+                                                        : fmt::format("--speed={}", options.speed)};
+    if (options.length) words.push_back("--for=" + *options.length);
+    if (options.stuck_after) words.push_back("--stuck-after=" + *options.stuck_after);
+    return serve::run_references(plan, words, options.command, options.virtual_time);
 }
 
 }  // namespace
@@ -385,8 +412,17 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
                            "--virtual-time does not support TLS or SASL, because their keys and "
                            "nonces differ in each session; use real time");
     }
+    // The temporary folders of the services must be removed after a signal too.
+    std::optional<InterruptGuard> interrupt_guard(std::in_place);
+    auto references = references_for(plan, options, common);
+    if (!references) return print_error(ExitCode::kBadInput, references.error());
+    const auto programs = serve::Programs::make(plan.app, options.command, open.sockets);
+    if (!programs) return print_error_lines(programs.error().code, programs.error().why);
+    if (InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "the session was interrupted before its start");
+    interrupt_guard.reset();
     return SessionLoop(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
-                       options, common)
+                       **programs, std::move(*references), options, common)
         .serve_all();
 }
 

@@ -34,6 +34,10 @@ struct ServeOptions : PlanOptions {
     std::optional<std::string> on = std::nullopt;
     PrepareRealRun* prepare_real_run = nullptr;
     std::vector<std::string> command = {};
+    /// A run without faults needs no such runs of its own. A hunt makes them only once, and names
+    /// the file with the result of run_references().
+    bool is_reference = false;
+    std::optional<std::string> references = std::nullopt;
     Limits limits = {};  // The limits apply to each cluster separately.
 };
 

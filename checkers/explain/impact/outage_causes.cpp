@@ -67,6 +67,7 @@ public:
                              run.state_partition_of(each.transactional_id));
         }
         find_handovers();
+        find_waits_for_real_members();
         find_open_transactions();
         return std::move(found_);
     }
@@ -361,6 +362,7 @@ private:
         if (!partition) return;
         find_in(*partition, keys, [&](OutageKind state, TimeSpan span, auto, OutageCause cause) {
             span.from = std::max(span.from, before.from);
+            if (!concerns_group && times.was_mostly_absent(subject, span)) return;
             add(kind, subject, span,
                 state == Kind::kNoLeader ? fmt::format("{} had no {}", who, noun)
                                          : fmt::format("the {} of {} could not write", noun, who),
@@ -386,6 +388,24 @@ private:
                 partition && ledger_.find_partition(partition->name) != key.second;
             if (partition && !partition->topic_id.empty() && !is_renewed)
                 find_handover(*last, run.now());
+        }
+    }
+
+    /// The events do not show the assignments of a real group, but they show an expired session.
+    void find_waits_for_real_members() {
+        for (const auto& [group, known] : outages.groups()) {
+            const auto is_member = [&](const ConsumerSetup& each) {
+                return each.membership && each.membership->group == group;
+            };
+            if (std::ranges::any_of(setup_.consumers, is_member)) continue;
+            for (const auto& [span, process, expiration] : known.expired_after_stops) {
+                add(Kind::kDeadMember, group, span,
+                    fmt::format("group {} kept a silent member after {} had stopped", group,
+                                process),
+                    {.text = "a member is removed only when its session timeout has passed",
+                     .events = {expiration}},
+                    "", kNoticedWait);
+            }
         }
     }
 

@@ -99,6 +99,15 @@ public:
         std::int64_t generations = 0;  // The number of generations that had members.
         /// The times at which the session of a member expired.
         std::vector<sim::Instant> expirations = {};
+        /// The first crash, exit or pause of a real application since the last generation.
+        struct AppStop {
+            TimeSpan span;
+            std::string process;
+            sim::EventId expiration{0};
+        };
+        std::optional<AppStop> app_stop = std::nullopt;
+        /// Each span lasts from such a stop to the expiry of a member's session.
+        std::vector<AppStop> expired_after_stops = {};
     };
 
     /// A broker's start as the coordinator of the groups in a partition of __consumer_offsets.
@@ -130,6 +139,7 @@ public:
     /// period before the first creation starts at Instant::origin(). A period that has not ended
     /// ends at Instant::never().
     TimeSpan last_absence(std::string_view partition, sim::Instant at) const;
+    const std::map<std::string, Group>& groups() const { return groups_; }
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
     }

@@ -54,6 +54,7 @@ void add_hunt(Command& command) {
         "N");
     command.flag("--virtual-time", options.virtual_time,
                  "Run COMMAND in virtual time, so that long faults are fast and failures repeat");
+    add_allow_commands(command);
     command.option(
         "--on", "TARGET", options.on,
         "Search in a real Kafka. TARGET is a version, such as kafka:4.4.0, or kafka:FOLDER");

@@ -53,6 +53,13 @@ void add_serve(Command& command) {
         "Require ssl, sasl_plaintext or sasl_ssl. Assize creates the certificates and a user");
     command.flag("--traffic", options.traffic,
                  "Also run the simulated clients of the scenario, until the session ends");
+    add_allow_commands(command);
+    command.flag("--as-reference", options.is_reference, "Only find the results of [[app.result]]")
+        ->group(kHiddenOptions);
+    command
+        .option("--references", "FILE", options.references,
+                "The results of the runs without faults")
+        ->group(kHiddenOptions);
     add_plan_options(command, options);
     add_limits(command, options.limits);
     add_time_limit(command, "--max-cpu", options.limits.cpu,

@@ -20,6 +20,7 @@ ExitCode run_list(const ListOptions& options, const CommonOptions& common);
 /// The options of `assize init`.
 struct InitOptions {
     std::string path = "scenario.toml";
+    bool is_for_app = false;  // The scenario tests a service with a database.
 };
 
 /// Writes a commented scenario file, unless the file exists.

@@ -41,6 +41,17 @@ void check_error(const Message& message, KeyErrors& found) {
                                           message.api, *message.error, known)});
 }
 
+void check_service(const Message& message, KeyErrors& found) {
+    if (!message.api.empty()) found.push_back({"api", "'api' and 'service' contradict each other"});
+    if (message.is_in_broker() || message.fate == Message::Fate::kCorrupt)
+        found.push_back(
+            {"fate", R"(a message of a service has the fate "drop", "delay" or "hold")"});
+    if (message.client_id || message.topic || message.partition || message.group ||
+        message.transactional_id)
+        found.push_back(
+            {"service", "only 'command', 'from' and 'to' select messages of a service"});
+}
+
 }  // namespace
 
 const std::vector<std::string>& api_names() {
@@ -83,6 +94,9 @@ KeyErrors Message::errors() const {
         found.push_back({"error", "'error' is only allowed with fate = \"error\""});
     }
     if (topic && partition) found.push_back({"topic", "'partition' already names the topic"});
+    if (service) check_service(*this, found);
+    if (command && !service)
+        found.push_back({"command", "'command' is only allowed with 'service'"});
     // Skip the remaining checks if the API is unknown. That error is reported by the code that
     // reads the key 'api' from the TOML file.
     if (std::ranges::count(api_names(), api) == 0) return found;

@@ -49,7 +49,7 @@ struct Message {
     static constexpr std::array<std::string_view, 2> kSides = {"request", "response"};
     static constexpr std::array<std::string_view, 6> kFates = {"drop",    "delay", "hold",
                                                                "corrupt", "error", "throttle"};
-    std::string api;  // For example "Produce".
+    std::string api = {};  // For example "Produce". It is empty if `service` is set.
     Side side = Side::kRequest;
     std::vector<Target> from = {};  // If this is empty, any sender matches.
     std::vector<Target> to = {};
@@ -69,10 +69,17 @@ struct Message {
     sim::Duration by = sim::Duration::zero();  // For Fate::kDelay and Fate::kThrottle.
     /// Kafka's name of the error to return, for Fate::kError.
     std::optional<std::string> error = std::nullopt;
+    /// If this is set, the fault affects the messages between the application and this service.
+    std::optional<std::string> service = std::nullopt;
+    std::optional<std::string> command = std::nullopt;  // See is_wanted_command().
     static void keys(auto add) {
         add(Key<&Message::api, as::Api>{
-            "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper",
-            kRequired});
+            "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper"});
+        add(Key<&Message::service, as::Text>{
+            "service", "instead of 'api': the messages to or from this [[app.service]]"});
+        add(Key<&Message::command, as::Text>{
+            "command",
+            "with 'service': the first word of the request, such as COMMIT; default: any"});
         add(Key<&Message::side, as::Word<Side, kSides>>{
             "side", "the type of the message; default: \"request\""});
         add(Key<&Message::from, as::Targets>{"from", "the sender; default: any"});

@@ -4,8 +4,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
+#include <filesystem>
 #include <utility>
 
+#include "model/events/names.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/format/tables.h"
 #include "scenarios/plan/target_text.h"
@@ -19,6 +22,87 @@ constexpr std::array kUntilWords{"caught_up", "exit"};
 
 constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-once"};
 constexpr std::array kOrderWords{"key", "partition"};
+constexpr std::array kComparisonWords{"records", "distinct-records", "last-value-per-key"};
+constexpr std::array kServiceKindWords{"postgres"};
+
+struct ShellCommandCodec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        const std::string* text = value.text();
+        if (text && text->find_first_not_of(" \t\n") != text->npos &&
+            text->find('\0') == text->npos)
+            return *text;
+        return context.expect(value, "a command of the shell");
+    }
+};
+
+/// The table { command = "..." }, which takes the place of a topic.
+struct ListingTable {
+    std::string command = {};
+};
+
+Fields<ListingTable> fields_of(TableOf<ListingTable>) {
+    return {field<&ListingTable::command, ShellCommandCodec>(
+        "command", "a command that prints one record on each line", Presence::kRequired)};
+}
+
+/// Returns a field that is read into `topics`, or into `command` if it is a ListingTable.
+template <auto topics, class Codec, auto command>
+auto topic_or_command(std::string_view name, std::string_view documentation,
+                      Presence presence = Presence::kOptional) {
+    using S = decltype(field_detail::struct_of(command));
+    using Listing = StructCodec<ListingTable>;
+    Field<S> made = field<topics, Codec>(name, documentation, presence);
+    made.read = [](ParseContext& context, const Value& value, S& into) {
+        if (!value.table()) return field<topics, Codec>("", "").read(context, value, into);
+        into.*command = Listing::read(context, value)->command;
+    };
+    made.write = [](const S& from, const S* base) -> std::optional<Value> {
+        if (from.*command) return Listing::write({*(from.*command)});
+        return field<topics, Codec>("", "").write(from, base);
+    };
+    made.schema = [](Language language) {
+        return either(Codec::schema(language), Listing::schema(language));
+    };
+    return made;
+}
+
+/// Returns true if the text starts with a letter, and has only letters, digits, '_' and '-'.
+bool is_plain_word(std::string_view text) {
+    const auto fits = [](unsigned char each) {
+        return std::isalnum(each) || each == '_' || each == '-';
+    };
+    return !text.empty() && std::isalpha(static_cast<unsigned char>(text.front())) &&
+           std::ranges::all_of(text, fits);
+}
+
+/// Returns why a service cannot have this name, or an empty string.
+std::string validate_name_of_service(const std::string& name, const Scenario& scenario) {
+    const auto target = parse_target(name);
+    const bool is_taken = !target || target->kind != TargetText::Kind::kName ||
+                          name == kAppTarget || name == "outside" ||
+                          model::role_of_process(name) != model::ProcessRole::kOther ||
+                          sim::contains(names_of_clients(scenario), name);
+    if (is_taken) return fmt::format("'{}' is another target already; choose another name", name);
+    if (std::ranges::count(scenario.app->services, name, &ServicePlan::name) == 1) return "";
+    return fmt::format("two services have the name '{}'", name);
+}
+
+/// Rejects a fault that names a service, but cannot affect one.
+void reject_for_services(ParseContext& context, SourceLocation location, std::string_view fault,
+                         const std::vector<Target*>& targets) {
+    std::vector<Target> named;
+    for (const Target* each : targets) std::ranges::copy(parts_of(*each), back_inserter(named));
+    context.validate_later(location, [fault = std::string(fault), named](const Scenario& scenario) {
+        const auto is_service = [&](const Target& each) {
+            return find_service(scenario.app, each);
+        };
+        if (std::ranges::none_of(named, is_service)) return std::string();
+        return fmt::format(
+            "'{}' cannot affect a service; crash, pause, shut_down, cut, reset, "
+            "slow_link and message can",
+            fault);
+    });
+}
 
 struct IdentityCodec : TextCodec {
     using type = IdentityPlan;
@@ -101,10 +185,14 @@ void reject_with_app(ParseContext& context, SourceLocation location, std::string
 Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
     using D = DeliveryPlan;
     return {
-        field<&D::from, TextCodec>(
-            "from", "the topic of the inputs; default: the ids that it reports as accepted"),
-        field<&D::to, OneOrListCodec<TextCodec>>(
-            "to", "the topic of the outputs, or several topics of which any one counts"),
+        topic_or_command<&D::from, TextCodec, &D::from_command>(
+            "from",
+            "the topic of the inputs, or a command that prints their identities; default: the ids "
+            "that it reports as accepted"),
+        topic_or_command<&D::to, OneOrListCodec<TextCodec>, &D::to_command>(
+            "to",
+            "the topic of the outputs, several topics of which any one counts, or a command that "
+            "prints their identities"),
         field<&D::group, TextCodec>(
             "group", "instead of 'to': the group whose records it reports as processed"),
         field<&D::guarantee, WordCodec<DeliveryGuarantee, kGuaranteeWords>>(
@@ -113,15 +201,23 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
         field<&D::order, WordCodec<DeliveryOrder, kOrderWords>>(
             "order",
             R"(inputs stay in order if they have the same "key", or the same "partition")"),
+        field<&D::within, DurationCodec<1'000'000>>(
+            "within", "how long a missing output is waited for; default: the timeout of [app]"),
     };
 }
 
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery) {
-    if (!delivery.to.empty() && delivery.group) {
+    const bool has_to = !delivery.to.empty() || delivery.to_command;
+    if (has_to && delivery.group) {
         context.reject(location_of(value, "group"),
                        "'to' and 'group' contradict each other: a delivery has one output");
-    } else if (delivery.to.empty() && !delivery.group) {
-        context.reject(value.location, "a delivery needs 'to' (a topic) or 'group'");
+    } else if (!has_to && !delivery.group) {
+        context.reject(value.location, "a delivery needs 'to' (a topic or a command) or 'group'");
+    } else if (delivery.order && (delivery.from_command || delivery.to_command)) {
+        context.reject(location_of(value, "order"),
+                       "'order' needs topics, because the lines of a command have no partitions");
+    } else if (delivery.to_command && delivery.to_command == delivery.from_command) {
+        context.reject(location_of(value, "to"), "expected another command than 'from'");
     } else if (delivery.group && !delivery.from) {
         context.reject(value.location, "the key 'from' is missing: the topic that the group reads");
     } else if (delivery.from && std::ranges::count(delivery.to, *delivery.from) > 0) {
@@ -137,11 +233,82 @@ void validate_table(ParseContext& context, const Value& value, DeliveryPlan& del
     context.validate_later(value.location, [delivery](const Scenario& scenario) {
         const auto differs = [&](const DeliveryPlan& other) {
             return other.from == delivery.from && other.to == delivery.to &&
-                   other.group == delivery.group && other.guarantee != delivery.guarantee;
+                   other.from_command == delivery.from_command &&
+                   other.to_command == delivery.to_command && other.group == delivery.group &&
+                   other.guarantee != delivery.guarantee;
         };
         return std::ranges::any_of(scenario.app->deliveries, differs)
                    ? "another delivery has the same input and output, and another guarantee"
                    : "";
+    });
+}
+
+Fields<ResultPlan> fields_of(TableOf<ResultPlan>) {
+    using R = ResultPlan;
+    return {
+        topic_or_command<&R::topic, TextCodec, &R::command>(
+            "of", "the topic that has the result, or a command that prints it",
+            Presence::kRequired),
+        field<&R::compare, WordCodec<ResultComparison, kComparisonWords>>(
+            "compare",
+            R"("records" in any order (the default), "distinct-records" or "last-value-per-key")"),
+        field<&R::within, DurationCodec<1'000'000>>(
+            "within", "how long a further result is waited for; default: the timeout of [app]"),
+    };
+}
+
+Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>) {
+    return {field<&ReadyPlan::port, NumberCodec<std::int32_t, 1, 65'535>>(
+        "port", "the TCP port on which the program listens", Presence::kRequired)};
+}
+
+Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
+    using S = ServicePlan;
+    return {
+        field<&S::name, TextCodec>("name", "its name, which faults use as a target",
+                                   Presence::kRequired),
+        field<&S::kind, WordCodec<ServiceKind, kServiceKindWords>>(
+            "kind", R"("postgres" starts the installed PostgreSQL with an empty database)"),
+        field<&S::command, ShellCommandCodec>(
+            "command", "instead of 'kind': a command that stays in the foreground"),
+        field<&S::ready, StructCodec<ReadyPlan>>(
+            "ready", "with 'command': its port; default: it has no port, and is ready at once"),
+    };
+}
+
+void validate_table(ParseContext& context, const Value& value, ServicePlan& service) {
+    if (value.has("kind") == value.has("command")) {
+        context.reject(value.location, value.has("kind")
+                                           ? "'kind' and 'command' contradict each other"
+                                           : R"(a service needs kind = "postgres" or a 'command')");
+    } else if (service.kind && service.ready) {
+        context.reject(location_of(value, "ready"), "'ready' is only allowed with 'command'");
+    }
+    if (!value.has("name")) return;
+    if (!is_plain_word(service.name) || service.name.size() > 32) {
+        return context.reject(location_of(value, "name"),
+                              "expected a short name of letters and digits, such as \"db\"");
+    }
+    context.validate_later(location_of(value, "name"), validate_name_of_service, service.name);
+}
+
+void validate_service_message(ParseContext& context, SourceLocation location,
+                              const std::string& service, const std::string& command) {
+    if (!command.empty() && !is_plain_word(command)) {
+        return context.reject(
+            location, fmt::format(R"(expected the first word of a command, such as "COMMIT", )"
+                                  "found '{}'",
+                                  command));
+    }
+    context.validate_later(location, [service](const Scenario& scenario) -> std::string {
+        if (const ServicePlan* found = find_service(scenario.app, service)) {
+            if (found->has_port()) return "";
+            return fmt::format("the service '{}' has no port; add ready = {{ port = N }}", service);
+        }
+        const auto known = sim::collect<std::string>(scenario.app.value_or(AppPlan()).services,
+                                                     &ServicePlan::name);
+        return fmt::format("there is no [[app.service]] with the name '{}'{}", service,
+                           did_you_mean(service, known));
     });
 }
 
@@ -154,7 +321,7 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
         field<&A::until, WordCodec<AppUntil, kUntilWords>>(
             "until",
             R"(the end of the session: "exit" of all copies, or also "caught_up" with the )"
-            "producers, which is the default if there are any"),
+            "producers or the load, which is the default if there are any"),
         field<&A::timeout, DurationCodec<1'000'000'000>>(
             "timeout", "the longest time without progress while its brokers are up; default: 60s"),
         field<&A::identity, MapCodec<IdentityCodec, validate_app_topic>>(
@@ -165,6 +332,19 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
             "delivery", "a promise of the application about its inputs and outputs"),
         field<&A::offsets, MapCodec<Offsets>>(
             "offsets", "by group and partition, the committed offsets that it finds at its start"),
+        field<&A::services, ListCodec<StructCodec<ServicePlan>>>(
+            "service", "a program that starts before the application, such as its database"),
+        field<&A::setup, ShellCommandCodec>(
+            "setup", "a command that runs once, after the services are ready"),
+        field<&A::ready, StructCodec<ReadyPlan>>(
+            "ready", "the port of the application, for which 'load' waits"),
+        field<&A::load, ShellCommandCodec>("load",
+                                           "a command that produces the input; no fault hits it"),
+        field<&A::check, ShellCommandCodec>("check",
+                                            "a command that runs at the end, and must exit with 0"),
+        field<&A::results, ListCodec<ExplicitCodec<ResultPlan>>>(
+            "result", "a result that must be the same as in a run without faults"),
+        field<&A::folder, TextCodec>("folder", "the working folder of the commands", In::kPlans),
     };
 }
 
@@ -174,10 +354,19 @@ void validate_table(ParseContext& context, const Value& value, AppPlan& app) {
                    ? "a [[pipeline]] has the name 'app', which is that of the application"
                    : "";
     });
-    if (app.until != AppUntil::kCaughtUp) return;
+    if (!context.is_plan() && !commands_of(app).empty())
+        app.folder = std::filesystem::path(context.path()).parent_path();
+    if (app.services.size() > kMaxServices) {
+        context.reject(location_of(value, "service"),
+                       fmt::format("expected at most {} services", kMaxServices));
+    }
+    if (app.ready && !value.has("load"))
+        context.reject(location_of(value, "ready"), "'ready' is only allowed with 'load'");
+    if (app.until != AppUntil::kCaughtUp || app.load) return;
     context.validate_later(location_of(value, "until"), [](const Scenario& scenario) {
-        return scenario.producers.empty() ? "'caught_up' needs a [[producer]] to catch up with"
-                                          : "";
+        return scenario.producers.empty()
+                   ? "'caught_up' needs a [[producer]] or a 'load' to catch up with"
+                   : "";
     });
 }
 
@@ -195,9 +384,16 @@ void add_implied_app(Scenario& scenario) {
 }
 
 void validate_for_app(ParseContext& context, SourceLocation location, FaultAction action) {
-    if (kind_of(action).area == model::FaultArea::kNetwork) return;
     const std::string_view name = name_of(action);
+    if (const auto* message = std::get_if<fault::Message>(&action); message && message->service)
+        validate_service_message(context, location, *message->service,
+                                 message->command.value_or(""));
     if (name == "crash" || name == "pause" || name == "shut_down") return;
+    const bool is_in_network = kind_of(action).area == model::FaultArea::kNetwork;
+    // The simulated network carries only the names of a service's messages, and not their bytes.
+    if (!is_in_network || name == "corrupt")
+        reject_for_services(context, location, name, references_of(action).all_targets());
+    if (is_in_network) return;
     for (const Target* target : references_of(action).all_targets()) {
         if (!is_app_target(*target)) continue;
         reject_with_app(context, location,

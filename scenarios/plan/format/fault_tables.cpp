@@ -94,9 +94,31 @@ struct AfterCodec : KafkaApiCodec {
     }
 };
 
+/// A request of Kafka, or a command of a service. Only the whole table shows which is meant.
+struct RequestCodec : TextCodec {
+    static Table schema(Language language) {
+        return either(KafkaApiCodec::schema(language), TextCodec::schema(language));
+    }
+};
+
+void validate_message_of_service(ParseContext& context, const Value& value,
+                                 const EventPattern& pattern) {
+    const std::string& command = pattern.request.empty() ? pattern.response : pattern.request;
+    validate_service_message(context, location_of(value, "service"), pattern.service, command);
+    if (value.has("event"))
+        context.reject(location_of(value, "event"), "'event' and 'service' contradict each other");
+    if (!pattern.after.empty() && !is_previous_fault(pattern.after))
+        context.reject(location_of(value, "after"),
+                       R"(with 'service', expected "previous fault" or "end of previous fault")");
+}
+
 void validate_message_of_app(ParseContext& context, const Value& value) {
+    for (const std::string_view key : {"request", "response"}) {
+        if (value.has(key) && !value.has("service"))
+            KafkaApiCodec::read(context, value.table()->find(key)->value);
+    }
     const int subjects = value.has("event") + value.has("request") + value.has("response");
-    if (subjects != 1) {
+    if (subjects > 1 || (subjects == 0 && !value.has("service"))) {
         return context.reject(value.location,
                               subjects == 0
                                   ? "the key 'event' is missing, or 'request' or 'response'"
@@ -118,10 +140,14 @@ Fields<EventPattern> fields_of(TableOf<EventPattern>) {
     using E = EventPattern;
     return {
         field<&E::event, EventNameCodec>("event", "the type of the event: see assize list events"),
-        field<&E::request, KafkaApiCodec>(
+        field<&E::request, RequestCodec>(
             "request", "instead of 'event': a request of the application, before a broker gets it"),
-        field<&E::response, KafkaApiCodec>(
+        field<&E::response, RequestCodec>(
             "response", "instead of 'event': a response to the application, before it gets it"),
+        field<&E::service, TextCodec>(
+            "service",
+            "a message to or from this [[app.service]]; 'request' or 'response' is then a "
+            R"(command such as "COMMIT", or "any")"),
         field<&E::after, AfterCodec>(
             "after",
             "only the first such message after each request of this type by that copy; "
@@ -139,6 +165,7 @@ Fields<EventPattern> fields_of(TableOf<EventPattern>) {
 
 void validate_table(ParseContext& context, const Value& value, EventPattern& pattern) {
     validate_message_of_app(context, value);
+    if (value.has("service")) validate_message_of_service(context, value, pattern);
     if (const sim::LegendEntry* kind = find_event_kind(pattern.event)) {
         std::vector<std::string> known;
         for (const auto& field : kind->fields) known.emplace_back(field.name);
@@ -227,6 +254,12 @@ std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& va
     if (!table || !table->action) return std::nullopt;
     require_mode(context, value, *table->action);
     validate_for_app(context, location_of(value, name_of(*table->action)), *table->action);
+    if (const Entry* message = value.table()->find(fault::Message::kKind.name);
+        message && message->value.table() && !message->value.has("api") &&
+        !message->value.has("service")) {
+        context.reject(message->value.location,
+                       "the key 'api' is missing: Kafka's name for the request; or 'service'");
+    }
     FaultPlan fault{.action = std::move(*table->action),
                     .begins = AtTime{table->at.value_or(sim::Duration::zero())},
                     .lasts = table->lasts,

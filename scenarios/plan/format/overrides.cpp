@@ -181,7 +181,7 @@ sim::Result<void, std::string> confine_name(const ParseContext& context, const s
     const std::string& name = *value.text();
     if (path == ".scenario" && !is_file_name(name))
         return sim::Failure(std::string("expected a name without '/', because it names a folder"));
-    if (path == ".producer.file" && value.location.option == 0)
+    if ((path == ".producer.file" || path == ".producer.binary_file") && value.location.option == 0)
         return confine_path(base / name, {std::filesystem::path(context.path()).parent_path()});
     if (path.starts_with(".kafka.releases.") || path.ends_with(".rolling_restart.release"))
         return confine_release(name);

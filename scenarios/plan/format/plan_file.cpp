@@ -81,6 +81,7 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
         scenario.value = producer.content->value;
         scenario.headers = producer.content->headers;
         scenario.lines = producer.content->lines;
+        scenario.binary_records = producer.content->binary_records;
     }
     if (!producer.transactions) return scenario;
     scenario.transactional_id = producer.transactions->transactional_id;

@@ -1,11 +1,13 @@
 #include <algorithm>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <sstream>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "model/security/scram.h"
 #include "scenarios/plan/format/codecs.h"
 #include "scenarios/plan/format/settings_codec.h"
 #include "scenarios/plan/format/tables.h"
@@ -91,7 +93,11 @@ Value SendCodec::write(const SendPlan& send) {
 
 // --- The keys that become a RecordTemplate.
 
-sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::string& path) {
+/// Reads a file with one line for each record. The function `parse` converts a line that is not
+/// empty, or says what it expected.
+template <class Record>
+sim::Result<std::vector<Record>, std::string> records_in_file(
+    const std::string& path, sim::Result<Record, std::string> (*parse)(const std::string&)) {
     constexpr std::uintmax_t kMaxFileBytes = 16 << 20;
     if (auto file = os::open_input(path); !file) return sim::Failure(std::move(file.error()));
     std::error_code not_regular;
@@ -100,19 +106,79 @@ sim::Result<std::vector<std::string>, std::string> record_lines_of(const std::st
     }
     const auto text = TRY(os::read_whole_file(path));
     std::istringstream stream(text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text);
-    std::vector<std::string> lines;
+    std::vector<Record> records;
     int number = 1;
     for (std::string line; std::getline(stream, line); ++number) {
         if (line.ends_with('\r')) line.pop_back();
-        if (line.size() > kMaxStringBytes || !sim::is_utf8(line)) {
-            return sim::Failure(
-                fmt::format("{}:{}: expected a line of at most 16 KiB in UTF-8", path, number));
-        }
-        if (!line.empty()) lines.push_back(std::move(line));
+        if (line.empty()) continue;
+        auto record = parse(line);
+        if (!record) return sim::Failure(fmt::format("{}:{}: {}", path, number, record.error()));
+        records.push_back(std::move(*record));
     }
-    if (lines.empty()) return sim::Failure(path + " is empty; expected a line for each record");
-    return lines;
+    if (records.empty()) return sim::Failure(path + " is empty; expected a line for each record");
+    return records;
 }
+
+sim::Result<std::string, std::string> parse_text_line(const std::string& line) {
+    if (line.size() <= kMaxStringBytes && sim::is_utf8(line)) return line;
+    return sim::Failure(
+        std::string("expected a line of at most 16 KiB in UTF-8; binary records need the key "
+                    "'binary_file', which takes JSON Lines with base64"));
+}
+
+std::string send_header_is_taken() {
+    return fmt::format("expected another name: Assize adds the header {}", kSendHeader);
+}
+
+sim::Result<std::string, std::string> bytes_in_json(const nlohmann::json& json,
+                                                    std::string_view what) {
+    if (json.is_string()) {
+        if (auto bytes = model::security::from_base64(json.get<std::string>())) return *bytes;
+    }
+    return sim::Failure(fmt::format(R"(expected {} in base64 with padding, such as "yAA=")", what));
+}
+
+sim::Result<BinaryRecord, std::string> parse_binary_line(const std::string& line) {
+    if (line.size() > kMaxStringBytes) {
+        return sim::Failure(std::string("expected a line of at most 16 KiB"));
+    }
+    const auto json = nlohmann::json::parse(line, nullptr, false);
+    if (!json.is_object()) {
+        return sim::Failure(
+            std::string(R"(expected a JSON object such as {"key": "BASE64", "value": "BASE64", )"
+                        R"("headers": {"NAME": "BASE64"}})"));
+    }
+    BinaryRecord record;
+    for (const auto& field : json.items()) {
+        const std::string& name = field.key();
+        if (name != "key" && name != "value" && name != "headers") {
+            return sim::Failure(unknown_word("field", name, {"key", "value", "headers"}));
+        }
+        if (field.value().is_null()) continue;
+        if (name == "key") record.key = TRY(bytes_in_json(field.value(), "the key"));
+        if (name == "value") record.value = TRY(bytes_in_json(field.value(), "the value"));
+        if (name != "headers") continue;
+        if (!field.value().is_object()) {
+            return sim::Failure(std::string(R"(expected headers such as {"NAME": "BASE64"})"));
+        }
+        for (const auto& header : field.value().items()) {
+            if (header.key() == kSendHeader) return sim::Failure(send_header_is_taken());
+            record.headers[header.key()] =
+                TRY(bytes_in_json(header.value(), fmt::format("the header '{}'", header.key())));
+        }
+    }
+    return record;
+}
+
+/// Any bytes, written in base64.
+struct Base64Codec : TextCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        auto bytes = value.text() ? model::security::from_base64(*value.text()) : std::nullopt;
+        if (!bytes) return context.expect(value, R"(base64 with padding, such as "yAA=")");
+        return bytes;
+    }
+    static Value write(const type& bytes) { return Value::of(model::security::to_base64(bytes)); }
+};
 
 /// A template string. Unknown placeholders are rejected.
 struct TemplateCodec : TextCodec {
@@ -129,21 +195,21 @@ struct TemplateCodec : TextCodec {
 };
 
 void validate_header_name(ParseContext& context, const Entry& header) {
-    if (header.key != kSendHeader) return;
-    context.reject(header.location,
-                   fmt::format("expected another name: Assize adds the header {}", kSendHeader));
+    if (header.key == kSendHeader) context.reject(header.location, send_header_is_taken());
 }
 
-/// Reads the path of a text file, relative to the scenario, and returns the file's non-empty lines.
-/// A plan stores these lines instead of the path, so each line must be a valid string in a plan.
-struct FileLinesCodec : ListCodec<TextCodec> {
+/// Reads the path of a file, relative to the scenario, and returns what `parse` makes of its lines.
+/// A plan stores the results instead of the path, so each of them must be valid for `Codec`.
+template <class Codec, auto parse>
+struct RecordFileCodec : ListCodec<Codec> {
+    using type = typename ListCodec<Codec>::type;
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const auto name = TextCodec::read(context, value);
         if (!name) return std::nullopt;
         // A path given with --set is relative to the working directory, like any path on a command
         // line.
         const std::filesystem::path scenario = value.location.option > 0 ? "" : context.path();
-        auto lines = record_lines_of((scenario.parent_path() / *name).string());
+        auto lines = records_in_file((scenario.parent_path() / *name).string(), parse);
         if (lines) return std::move(*lines);
         context.reject(value.location, std::move(lines.error()));
         return std::nullopt;
@@ -180,6 +246,22 @@ void validate_templates(ParseContext& context, const Value& value, ProducerScena
     if (with_line.empty() && has_lines) {
         context.reject(location_of(value, "value"),
                        "the lines are not used: expected {line} in 'key', 'value' or 'headers'");
+    }
+}
+
+/// Rejects the keys that binary records would override, and sets the default of `records`.
+void validate_binary_records(ParseContext& context, const Value& value,
+                             ProducerScenario& producer) {
+    const std::string_view one = value.has("binary_file") ? "binary_file" : "binary_records";
+    if (!value.has(one)) return;
+    for (const std::string_view other :
+         {"binary_records", "file", "lines", "key", "keys", "value", "value_bytes", "headers"}) {
+        if (other == one || !value.has(other)) continue;
+        context.reject(location_of(value, other),
+                       fmt::format("expected '{}' or '{}', not both", one, other));
+    }
+    if (!producer.binary_records.empty() && !producer.records) {
+        producer.records = std::ssize(producer.binary_records);
     }
 }
 
@@ -303,9 +385,43 @@ Fields<ClientHost> fields_of(TableOf<ClientHost>) {
     };
 }
 
+Fields<BinaryRecord> fields_of(TableOf<BinaryRecord>) {
+    using R = BinaryRecord;
+    return {
+        field<&R::key, Base64Codec>("key", "the key in base64; default: no key"),
+        field<&R::value, Base64Codec>("value", "the value in base64; default: a tombstone"),
+        field<&R::headers, MapCodec<Base64Codec, validate_header_name>>(
+            "headers", "the value of each header in base64, by its name"),
+    };
+}
+
+namespace {
+
+/// Returns the keys of a producer that become its RecordTemplate.
+Fields<ProducerScenario> fields_of_record_content() {
+    using P = ProducerScenario;
+    using Binary = StructCodec<BinaryRecord>;
+    return {
+        field<&P::key, TemplateCodec>("key", "instead of 'keys': a template of the key"),
+        field<&P::value, TemplateCodec>("value", "a template: text with {n}, {producer} or {line}"),
+        field<&P::headers, MapCodec<TemplateCodec, validate_header_name>>(
+            "headers", "a template for each header, by its name"),
+        field<&P::lines, RecordFileCodec<TextCodec, parse_text_line>>(
+            "file", "a text file with a {line} for each record", In::kScenarios),
+        field<&P::lines, ListCodec<TextCodec, 1>>("lines", "instead of 'file': its lines"),
+        field<&P::binary_records, RecordFileCodec<Binary, parse_binary_line>>(
+            "binary_file", "a JSON Lines file with each record's key, value and headers in base64",
+            In::kScenarios),
+        field<&P::binary_records, ListCodec<Binary, 1>>("binary_records",
+                                                        "instead of 'binary_file': its records"),
+    };
+}
+
+}  // namespace
+
 Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
     using P = ProducerScenario;
-    return {
+    Fields<P> keys{
         field<&P::name, TextCodec>("name", "the name: producer-1, producer-2 ...",
                                    Presence::kRequired, In::kPlans),
         field<&P::count, NumberCodec<std::int32_t, 1, kMaxClients>>(
@@ -329,13 +445,6 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
                                            In::kScenarios),
         field<&P::tombstones, ChanceCodec>(
             "tombstones", "the share of records with a null value; default: 0%", In::kScenarios),
-        field<&P::key, TemplateCodec>("key", "instead of 'keys': a template of the key"),
-        field<&P::value, TemplateCodec>("value", "a template: text with {n}, {producer} or {line}"),
-        field<&P::headers, MapCodec<TemplateCodec, validate_header_name>>(
-            "headers", "a template for each header, by its name"),
-        field<&P::lines, FileLinesCodec>("file", "a text file with a {line} for each record",
-                                         In::kScenarios),
-        field<&P::lines, ListCodec<TextCodec, 1>>("lines", "instead of 'file': its lines"),
         field<&P::partition, PartitionNumber>(
             "partition", "the partition to send to; default: chosen by the partitioner",
             In::kScenarios),
@@ -370,6 +479,10 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
             "the application sends a record again when its send has failed: {} or { after = "
             "\"1s\", times = 3 }; default: it gives the record up"),
     };
+    const Fields<P> content = fields_of_record_content();
+    keys.insert(std::ranges::find(keys, "partition", &Field<P>::name), content.begin(),
+                content.end());
+    return keys;
 }
 
 namespace {
@@ -411,6 +524,7 @@ void validate_transactions(ParseContext& context, const Value& value,
 void validate_table(ParseContext& context, const Value& value, ProducerScenario& producer) {
     validate_client_name(context, value, producer.name, "producer");
     validate_transactions(context, value, producer);
+    validate_binary_records(context, value, producer);
     validate_templates(context, value, producer);
     if (producer.starts) validate_time(context, location_of(value, "starts"), *producer.starts);
     if (!context.is_plan()) validate_pace(context, value, producer);

@@ -123,6 +123,9 @@ Fields<QuotaPlan> fields_of(TableOf<QuotaPlan>);
 Fields<CertificatePlan> fields_of(TableOf<CertificatePlan>);
 Fields<SecurityPlan> fields_of(TableOf<SecurityPlan>);
 Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>);
+Fields<ResultPlan> fields_of(TableOf<ResultPlan>);
+Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>);
+Fields<ServicePlan> fields_of(TableOf<ServicePlan>);
 Fields<AppPlan> fields_of(TableOf<AppPlan>);
 Fields<Scenario> fields_of(TableOf<Scenario>);
 
@@ -141,7 +144,11 @@ void validate_table(ParseContext& context, const Value& value, QuotaPlan& quota)
 void validate_table(ParseContext& context, const Value& value, CertificatePlan& certificate);
 void validate_table(ParseContext& context, const Value& value, SecurityPlan& security);
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery);
+void validate_table(ParseContext& context, const Value& value, ServicePlan& service);
 void validate_table(ParseContext& context, const Value& value, AppPlan& app);
+/// Checks that `service` exists and has a port, and that `command` is one word or is empty.
+void validate_service_message(ParseContext& context, SourceLocation location,
+                              const std::string& service, const std::string& command);
 
 /// A fault may target the user's application although the scenario has no [app] table. In that
 /// case, this function adds an application with one instance.

@@ -64,7 +64,8 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
                 .rule = rule_of_sends(each, scenario, seed),
                 .resend = each.resend,
                 .user = each.user};
-            RecordTemplate content{each.key, each.value, each.headers, each.lines};
+            RecordTemplate content{each.key, each.value, each.headers, each.lines,
+                                   each.binary_records};
             if (content != RecordTemplate{}) producer.content = std::move(content);
             producers.push_back(std::move(producer));
         }

@@ -28,7 +28,18 @@ std::string TemplatedRecord::expand(std::string_view text) const {
     return expanded.append(rest, text.data() + text.size());
 }
 
+const BinaryRecord* TemplatedRecord::binary() const {
+    const std::vector<BinaryRecord>& records = content.binary_records;
+    return records.empty() ? nullptr : &records[index % records.size()];
+}
+
 std::size_t largest_value_of(const RecordTemplate& content) {
+    if (!content.binary_records.empty()) {
+        const auto size = [](const BinaryRecord& each) {
+            return each.value ? each.value->size() : 0;
+        };
+        return size(*std::ranges::max_element(content.binary_records, {}, size));
+    }
     const auto longest = std::ranges::max_element(content.lines, {}, &std::string::size);
     const auto index = static_cast<std::size_t>(longest - content.lines.begin());
     return TemplatedRecord{content, "producer-1", index}.expand(*content.value).size();

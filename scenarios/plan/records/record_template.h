@@ -10,11 +10,19 @@
 
 namespace assize::scenarios {
 
+/// A record that is sent byte for byte. Its strings hold the bytes, not base64.
+struct BinaryRecord {
+    std::optional<std::string> key = std::nullopt;
+    std::optional<std::string> value = std::nullopt;  // If unset, the record is a tombstone.
+    std::map<std::string, std::string> headers = {};
+    bool operator==(const BinaryRecord&) const = default;
+};
+
 /// Defines the content of a producer's records. The key, the value and the header values are
 /// templates, which are strings with placeholders. A placeholder consists only of letters and
 /// underscores in braces, so the braces of JSON need no escaping.
 /// Invariant: Every placeholder is in kPlaceholders, and {line} is used only if `lines` is not
-/// empty.
+/// empty. If there are `binary_records`, all other members are empty.
 struct RecordTemplate {
     /// If this is empty, the key from the SendPlan is used.
     std::optional<std::string> key = std::nullopt;
@@ -23,6 +31,8 @@ struct RecordTemplate {
     std::map<std::string, std::string> headers = {};
     /// The values for {line}, used in rotation. Placeholders in these lines are not expanded.
     std::vector<std::string> lines = {};
+    /// Complete records, used in rotation.
+    std::vector<BinaryRecord> binary_records = {};
     bool operator==(const RecordTemplate&) const = default;
 };
 
@@ -47,10 +57,12 @@ struct TemplatedRecord {
     /// Replaces the placeholders in `text`, which is a template from `content`, by this record's
     /// values.
     std::string expand(std::string_view text) const;
+    /// Returns this record's entry of `content.binary_records`, or null if there are none.
+    const BinaryRecord* binary() const;
 };
 
 /// Returns the approximate size of the largest value that the template can produce.
-/// Requires: `content.value` is set.
+/// Requires: `content` has a `value` or `binary_records`.
 std::size_t largest_value_of(const RecordTemplate& content);
 
 }  // namespace assize::scenarios

@@ -22,6 +22,7 @@
 #include "scenarios/run/faults/effect.h"
 #include "scenarios/run/faults/request_items.h"
 #include "scenarios/run/target/external_clients.h"
+#include "scenarios/run/target/service_frames.h"
 #include "scenarios/run/target/world.h"
 #include "sim/network/host_set.h"
 #include "sim/network/network.h"
@@ -56,6 +57,8 @@ public:
     bool selects(const RequestItem& item) const;
     /// Returns true if the header of the request and at least one of its items match the filters.
     bool selects_request(std::span<const std::byte> frame) const;
+    /// Returns true if the frame starts a message of the fault's service that matches the filters.
+    bool selects_for_service(const sim::FrameInTransit& frame) const;
 
     /// Call this once for each message that matches the filters. It counts the message, and applies
     /// the fault's `nth`, `count` and `chance`. Returns true if the fault affects the message.
@@ -112,6 +115,14 @@ bool MessageChoice::selects_request(std::span<const std::byte> frame) const {
     if (!header || !selects(*header)) return false;
     const auto is_selected = [this](const RequestItem& item) { return selects(item); };
     return selects_all_items || !split_request(*header, reader, is_selected).taken.empty();
+}
+
+bool MessageChoice::selects_for_service(const sim::FrameInTransit& frame) const {
+    const std::string service = find_service(world_.plan().app, *message_.service)->process();
+    const sim::Address end = message_.side == Side::kRequest ? frame.to : frame.from;
+    const std::string_view command = command_in(frame.bytes);
+    return end == sim::Address{world_.host_id(service), kServicePort} && !command.empty() &&
+           (!message_.command || is_wanted_command(*message_.command, command));
 }
 
 bool MessageChoice::takes() {
@@ -340,8 +351,11 @@ constexpr FaultWords kEachMessageWords{"$1 $2", "network fault",
                                        "the network starts to $1 $2. This lasts(for)"};
 
 FaultDescription description_of(const fault::Message& message, const Names& from, const Names& to) {
-    std::string what = fmt::format("{} {} {}", which(message), message.api,
-                                   message.side == Side::kRequest ? "request" : "response");
+    std::string what = which(message);
+    if (const std::string name = message.command.value_or(message.api);
+        !name.empty() && name != kAnyCommand)
+        what += " " + name;
+    what += message.side == Side::kRequest ? " request" : " response";
     if (message.count > 1u) what += "s";
     if (message.client_id) what += " of client " + *message.client_id;
     if (message.group) what += " of group " + *message.group;
@@ -374,6 +388,8 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     const auto matches = [choice, is_nth,
                           responses = tools.responses](const sim::FrameInTransit& frame) {
         if (!choice->selects(frame.from.host, frame.to.host)) return false;
+        if (choice->message().service)
+            return choice->selects_for_service(frame) && (choice->takes() || is_nth);
         const bool is_asking = choice->message().side == Side::kRequest;
         const auto asked = is_asking ? asked_by(frame) : responses->responder(frame);
         if (!asked || !asked->is(choice->message().api)) return false;
@@ -415,14 +431,16 @@ Effect of_responses(Effect effect, const std::shared_ptr<MessageChoice>& choice,
 
 EffectResult make_effect(const fault::Message& message, const FaultTools& tools) {
     const World& world = tools.world;
-    if (std::ranges::count(fault::api_names(), message.api) == 0) {
+    if (!message.service && std::ranges::count(fault::api_names(), message.api) == 0) {
         return sim::Failure(fmt::format("Kafka has no API '{}'", message.api));
     }
     if (const auto wrong = message.errors(); message.is_in_broker() && !wrong.empty()) {
         return sim::Failure(wrong.front().message);
     }
-    const auto from = TRY(anybody_or(world, message.from));
-    const auto to = TRY(anybody_or(world, message.to));
+    auto from = TRY(anybody_or(world, message.from));
+    auto to = TRY(anybody_or(world, message.to));
+    if (message.service)
+        (message.side == Side::kRequest ? to : from) = TRY(resolve(world, *message.service));
 
     Effect effect{.targets = from, .what = description_of(message, from, to)};
     effect.targets.insert(effect.targets.end(), to.begin(), to.end());

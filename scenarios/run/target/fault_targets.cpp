@@ -158,6 +158,9 @@ NamesResult selected_by(const World& world, const format::TargetText& target, co
 NamesResult resolve(const World& world, const Target& target) {
     using enum format::TargetText::Kind;
     if (world.plan().app && target == kAppTarget) return unfinished_copies(world);
+    if (const ServicePlan* service = find_service(world.plan().app, target);
+        service && service->name == target)
+        return resolve(world, service->process());
     if (world.has_finished(target)) return nobody(target + " has ended");
     if (world.is_node(target) || world.is_client(target)) return Names{target};
     if (const auto parts = parts_of(target); parts.size() > 1) return resolve_all(world, parts);

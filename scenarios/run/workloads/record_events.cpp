@@ -1,10 +1,14 @@
 #include "scenarios/run/workloads/record_events.h"
 
+#include <fmt/format.h>
+
 #include <string>
 #include <vector>
 
 #include "model/events/trial.h"
+#include "sim/running_hash.h"
 #include "sim/simulation.h"
+#include "sim/unicode.h"
 
 namespace assize::scenarios {
 
@@ -31,6 +35,13 @@ std::string_view text_of(const model::wire::Record& record) {
     return value.substr(space + 1, value.find(' ', space + 1) - space - 1);
 }
 
+std::string key_in_events(std::string_view key) {
+    if (sim::is_utf8(key)) return std::string(key);
+    sim::RunningHash hash;
+    hash.add(key);
+    return fmt::format("#{:016x}", hash.value());
+}
+
 void emit_assigned(const sim::Incarnation& incarnation, const model::TopicPartition& partition,
                    std::optional<model::Offset> from) {
     const std::string name = to_string(partition);
@@ -50,7 +61,7 @@ void emit_delivered(const sim::Incarnation& incarnation, const model::TopicParti
                                  .offset = record.offset.value(),
                                  .key = std::nullopt,
                                  .value = identity(record)};
-    if (record.key) event.key = std::string(record.key->text());
+    if (record.key) event.key = key_in_events(record.key->text());
     incarnation.emit(event, {.changed = sim::Changed::kYes,
                              .subjects = {subject_of(incarnation, name, record.offset)}});
 }

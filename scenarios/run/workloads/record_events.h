@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "model/client/consumer/record.h"
@@ -21,6 +22,10 @@ std::string_view identity(const model::wire::Record& record);
 
 /// Returns the part of a record's value after its identity, up to the next space.
 std::string_view text_of(const model::wire::Record& record);
+
+/// Returns a record's key as events show it. A key that is not UTF-8 is replaced by its hash,
+/// because a trace is JSON, and the checkers only compare keys.
+std::string key_in_events(std::string_view key);
 
 /// Emits the event that an application has assigned a partition to its consumer. The consumer
 /// starts at offset `from`. If `from` is unset, auto.offset.reset determines the start.

@@ -38,6 +38,7 @@
 #include "scenarios/search/hunt/hunt.h"
 #include "scenarios/search/hunt/hunt_json.h"
 #include "scenarios/search/hunt/hunt_report.h"
+#include "scenarios/serve/app/programs.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/stopwatch.h"
 #include "sim/native/os/subprocess.h"
@@ -270,26 +271,31 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
 
 AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hunt) {
     std::error_code ignored;
-    std::vector<std::string> serve{std::filesystem::read_symlink("/proc/self/exe", ignored),
+    std::vector<std::string> words{std::filesystem::read_symlink("/proc/self/exe", ignored),
                                    "serve", "--quiet"};
-    for (const std::string& each : permission_arguments()) serve.push_back(each);
+    for (const std::string& each : permission_arguments()) words.push_back(each);
     std::string rest = policy_options(settings.caveats, settings.strict) + permission_options();
+    std::vector<std::string> clock;
+    if (permissions().commands) rest += " " + words.emplace_back("--allow-commands");
     if (!settings.speed.empty()) {
-        serve.push_back("--speed=" + settings.speed);
+        clock.push_back("--speed=" + settings.speed);
         rest += " --speed " + reports::for_shell(settings.speed);
     }
-    if (settings.virtual_time) rest += " " + serve.emplace_back("--virtual-time");
-    if (settings.strict) serve.emplace_back("--strict");
-    for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
-    for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
+    if (settings.virtual_time) rest += " " + clock.emplace_back("--virtual-time");
+    words.insert(words.end(), clock.begin(), clock.end());
+    if (!settings.virtual_time && serve::has_fixed_port(*hunt.source.plan(0).app)) hunt.workers = 1;
+    if (settings.strict) words.emplace_back("--strict");
+    for (const std::string& id : settings.caveats.allowed) words.push_back("--allow=" + id);
+    for (const std::string& id : settings.caveats.denied) words.push_back("--deny=" + id);
     SessionPool::Options sessions{
-        .serve = std::move(serve),
+        .serve = std::move(words),
         .command = settings.command,
         .folder = settings.folder(hunt.shard) /
                   fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
         .size = hunt.workers,
         .has_virtual_time = settings.virtual_time};
-    return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
+    return {std::move(hunt), std::move(sessions), rest + application_words(settings),
+            std::move(clock)};
 }
 
 ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions& common) {
@@ -298,6 +304,8 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     }
     auto given = hunt_options(settings);
     if (!given) return print_error(given.error());
+    if (const auto checked = serve::check_programs(given->source.plan(0).app); !checked)
+        return print_error_lines(checked.error().code, checked.error().why);
     AppHuntOptions options = application_options(settings, std::move(*given));
     const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
     const InterruptGuard interrupt_guard;

@@ -51,6 +51,7 @@ static void members(JsonMembers& json, FailureKind& kind) {
 
 static void members(JsonMembers& json, SessionCounts& sessions) {
     json.required("fired", sessions.fired);
+    json.optional("app_unchecked", sessions.is_app_unchecked, sessions.is_app_unchecked);
     for (const auto& [name, set] :
          {std::pair("unchecked", &sessions.unchecked), {"notes", &sessions.notes}}) {
         std::vector<std::string> list(set->begin(), set->end());

@@ -47,6 +47,8 @@ std::string effect_of_failure(const Failure& failure) {
         {kDifferenceProperty, "differed from the model"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
+        {"app.check", "failed the scenario's check"},
+        {"app.result", "gave wrong results"},
         {"app.order", "reordered records"},
         {"app.progress", "left the application stuck"},
         {"atomicity.transaction", "applied only a part of a transaction"},
@@ -128,6 +130,11 @@ private:
             return {Tone::kBad, "DATA LOST",
                     share(result_.runs_with_loss) + " lost acknowledged records" +
                         (options_.exit_code == ExitCode::kHeld ? " (the hunt passes)" : "")};
+        }
+        if (result_.caveats.empty() && result_.sessions && result_.sessions->is_app_unchecked) {
+            return {Tone::kUnsure, "PASSED",
+                    "no failure was found in " + all +
+                        " (the results of the application were not checked)"};
         }
         if (result_.caveats.empty() && result_.runs_with_loss == 0)
             return {Tone::kGood, "PASSED", "no failure was found in " + all};

@@ -256,6 +256,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
         command += fmt::format(" --screen {}", settings.screen);
     if (!settings.speed.empty()) command += " --speed " + reports::for_shell(settings.speed);
     if (settings.virtual_time) command += " --virtual-time";
+    if (permissions().commands) command += " --allow-commands";
     // When hunting in a real application, include --budget in the command. The budget determines
     // the durations of the faults, so the same seed with another budget gives different plans.
     if (!settings.command.empty() && !settings.budget.empty())

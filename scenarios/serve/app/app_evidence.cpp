@@ -7,9 +7,11 @@
 #include <utility>
 
 #include "checkers/app/app_verdict.h"
+#include "checkers/app/results.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/serve/app/record_identity.h"
+#include "scenarios/serve/app/references.h"
 #include "sim/numbers.h"
 #include "sim/simulation.h"
 
@@ -32,7 +34,41 @@ std::string identity_in_words(const IdentityPlan& plan) {
     return plan.part == kKey ? "key" : "value";
 }
 
+/// Returns a command in backticks, on one short line.
+std::string command_in_words(std::string_view command) {
+    constexpr std::size_t kMaxColumns = 60;
+    std::string text(command.substr(0, kMaxColumns));
+    std::ranges::replace_if(text, [](char each) { return each < ' ' || each > '~'; }, ' ');
+    return fmt::format("`{}{}`", text, command.size() > kMaxColumns ? "..." : "");
+}
+
+/// Returns the printable form of a line of a listing. A long row keeps its first column, which may
+/// be its key (see record_of_line()).
+std::string printable_line(std::string_view line) {
+    const std::size_t end = line.find_first_of("|\t");
+    std::string whole = printable_identity(line);
+    if (end == line.npos || whole.size() >= line.size()) return whole;
+    return printable_identity(line.substr(0, end)) + "|" + printable_identity(line.substr(end + 1));
+}
+
+std::optional<std::int32_t> listing_of(const AppPlan& app,
+                                       const std::optional<std::string>& command) {
+    if (!command) return std::nullopt;
+    const std::vector<std::string> all = listings_of(app);
+    return static_cast<std::int32_t>(std::ranges::find(all, *command) - all.begin());
+}
+
+checkers::app::ResultRule rule_of_result(const ResultPlan& result, const AppPlan& app) {
+    using enum checkers::app::ResultRule::Comparison;
+    return {.of = result.command ? command_in_words(*result.command) : *result.topic,
+            .compare = result.compare == ResultComparison::kRecords           ? kRecords
+                       : result.compare == ResultComparison::kDistinctRecords ? kDistinctRecords
+                                                                              : kLastValuePerKey,
+            .listing = listing_of(app, result.command)};
+}
+
 std::string target_of(const DeliveryPlan& delivery) {
+    if (delivery.to_command) return command_in_words(*delivery.to_command);
     return delivery.group
                ? *delivery.group + " " + *delivery.from
                : fmt::format("{}", fmt::join(delivery.to, checkers::app::DeliveryRule::kOr));
@@ -76,18 +112,28 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     for (const auto& [topic, part] : plan_->identity)
         setup_.identities[topic] = identity_in_words(part);
     setup_.start_offsets = plan_->offsets;
+    setup_.timeout = plan_->timeout;
+    if (plan_->check) setup_.check = command_in_words(*plan_->check);
+    for (const ResultPlan& each : plan_->results) {
+        setup_.results.push_back(rule_of_result(each, *plan_));
+        if (each.topic) sent_records_.try_emplace(*each.topic);
+    }
     for (const DeliveryPlan& each : plan_->deliveries) {
         using enum checkers::app::DeliveryRule::Order;
         results_.try_emplace(target_of(each));
         setup_.deliveries.push_back(
-            {.from = each.from.value_or(""),
+            {.from =
+                 each.from_command ? command_in_words(*each.from_command) : each.from.value_or(""),
              .to = each.group ? "" : target_of(each),
              .group = each.group.value_or(""),
              .at_least_once = each.guarantee != DeliveryGuarantee::kAtMostOnce,
              .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce,
              .order = !each.order                         ? kNone
                       : each.order == DeliveryOrder::kKey ? kKey
-                                                          : kPartition});
+                                                          : kPartition,
+             .from_listing = listing_of(*plan_, each.from_command),
+             .to_listing = listing_of(*plan_, each.to_command),
+             .within = each.within});
     }
 }
 
@@ -103,6 +149,25 @@ std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
     return results_.at(target_of(delivery)).size();
 }
 
+std::optional<std::int64_t> AppEvidence::identities_sent_to(const std::string& topic) const {
+    if (!identity_plan_of(topic)) return std::nullopt;
+    return sim::value_or_empty(sent_identities_, topic).size();
+}
+
+bool AppEvidence::may_lack_result(std::size_t index,
+                                  const std::vector<std::string_view>& lines) const {
+    if (setup_.references.empty()) return true;
+    const checkers::ObservedResults& expected = setup_.references.front();
+    if (!expected.problem.empty()) return false;
+    const checkers::app::ResultRule& rule = setup_.results[index];
+    std::set<checkers::ResultRecord> listed;
+    for (const std::string_view each : lines)
+        listed.insert(record_of_line(printable_line(each), rule.compare));
+    const auto& found = rule.listing ? listed : sent_records_.at(rule.of);
+    return !std::ranges::all_of(expected.results[index],
+                                [&](const auto& each) { return found.contains(each); });
+}
+
 void AppEvidence::note_result(const std::string& target, std::string_view result) {
     if (const auto found = results_.find(target); found != results_.end()) found->second.of(result);
 }
@@ -111,10 +176,16 @@ void AppEvidence::note_result(const std::string& target, std::string_view result
 
 void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
-    if (!plan || batch.attempts > 1) return;
+    auto* of_result = sim::lookup(sent_records_, batch.partition.topic);
+    if ((!plan && !of_result) || batch.attempts > 1) return;
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
-        auto identity = identity_in((*records)[i], *plan);
+        const model::wire::Record& record = (*records)[i];
+        if (of_result)
+            of_result->insert({printable_content(record.key), printable_content(record.value)});
+        if (!plan) continue;
+        auto identity = identity_in(record, *plan);
+        if (identity) sent_identities_[batch.partition.topic].of(*identity);
         for (const DeliveryPlan& each : plan_->deliveries) {
             if (identity && std::ranges::count(each.to, batch.partition.topic) > 0)
                 note_result(target_of(each), *identity);
@@ -126,6 +197,12 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
 void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
                                 const model::wire::Record& record) {
     const bool is_simulated = simulated_producers_.contains(send.substr(0, send.rfind('/')));
+    if (sent_records_.contains(topic) || (is_simulated && !setup_.results.empty())) {
+        const std::string key = printable_content(record.key),
+                          value = printable_content(record.value);
+        process_.simulation().emit(model::RecordContentRead{send, key, value},
+                                   {.changed = sim::Changed::kNo});
+    }
     if (const IdentityPlan* plan = identity_plan_of(topic)) {
         if (is_simulated) identify(send, identity_in(record, *plan));
     } else if (!is_simulated && !history_.accepted().empty()) {
@@ -146,6 +223,23 @@ const IdentityPlan* AppEvidence::identity_plan_of(const std::string& topic) cons
 void AppEvidence::identify(std::string_view send, std::optional<std::string> identity) {
     process_.simulation().emit(model::RecordIdentified{send, std::move(identity)},
                                {.changed = sim::Changed::kNo});
+}
+
+// --- The commands of the scenario.
+
+void AppEvidence::on_command_ended(const CommandOutcome& outcome) {
+    sim::Simulation& simulation = process_.simulation();
+    const auto listing = static_cast<std::int32_t>(outcome.listing);
+    for (const std::string_view each : outcome.lines()) {
+        const std::string line = printable_line(each);
+        simulation.emit(model::AppListed{listing, line}, {.changed = sim::Changed::kNo});
+    }
+    simulation.emit(model::AppCommandEnded{outcome.role, listing, outcome.status, outcome.message},
+                    {.changed = sim::Changed::kYes});
+}
+
+void AppEvidence::on_references(std::string_view json) {
+    setup_.references = references_in(json, setup_.results.size());
 }
 
 // --- The report.

@@ -42,6 +42,10 @@ public:
     /// Requires: `input.kind` is kReport.
     void on_report(const Input& input);
 
+    void on_command_ended(const CommandOutcome& outcome);
+    /// Takes the result of run_references().
+    void on_references(std::string_view json);
+
     void on_event(const sim::Event& event) override { router_.on_event(event); }
     bool takes_run(const sim::Event&) override { return true; }
 
@@ -50,6 +54,16 @@ public:
     /// file.
     std::int64_t results_of(const DeliveryPlan& delivery) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
+    /// Returns the number of distinct identities that real producers have sent to a topic, or
+    /// std::nullopt if the topic has no identity.
+    std::optional<std::int64_t> identities_sent_to(const std::string& topic) const;
+    /// Returns true if a record of the runs without faults may still be missing from the result
+    /// with this index. `lines` is the latest output of the result's command, if it has one.
+    bool may_lack_result(std::size_t index, const std::vector<std::string_view>& lines) const;
+    /// Returns true if the plan has a load that has not ended.
+    bool awaits_load() const {
+        return plan_ && plan_->load && !history_.end_of(model::AppCommand::kLoad);
+    }
     checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
 
     /// Checks the delivery guarantees of the application.
@@ -77,6 +91,10 @@ private:
     /// results are records in an output topic, the key is Delivery::to, and the value holds the
     /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".
     std::map<std::string, checkers::state::Names> results_;
+    /// The identities, and for the topics of AppPlan::results the records, that were sent to a
+    /// topic.
+    std::map<std::string, checkers::state::Names> sent_identities_;
+    std::map<std::string, std::set<checkers::ResultRecord>> sent_records_;
 };
 
 }  // namespace assize::scenarios::serve

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/serve/app/missing_outputs.h"
 #include "scenarios/serve/gateway/real_clients.h"
 #include "scenarios/serve/sockets/live_source.h"
 
@@ -20,7 +21,11 @@ public:
     /// Checks whether the test should end, and returns a kAppEnd input if so. If the application
     /// has caught up and only faults without a duration are still active, returns a kHeal input to
     /// end these faults. Call this method often, until the application has ended.
-    std::optional<Input> look();
+    std::optional<Input> look(bool are_services_ready);
+
+    /// Returns true if the listings should run, because the decision needs their current output.
+    bool wants_listings() const { return wants_listings_; }
+    void on_listed(Listings listings);
 
 private:
     /// The state of the application at one call of look().
@@ -32,15 +37,32 @@ private:
         bool expects_more;  // More input will come, or a fault will start or end.
         bool is_awaited;    // One of its consumers still has to regain its place in a group.
         bool is_starting;   // One of its copies has not finished starting.
+        /// The time without an output for which a missing output is waited for.
+        std::optional<sim::Duration> wait_for_outputs;
+
+        bool operator==(const State&) const = default;
     };
+    /// `quiet` is the least time without output after which the application has caught up.
+    std::optional<Input> end_by_state(const State& state, sim::Duration quiet) const;
     /// Returns the end of the test if the application has made no progress for its timeout.
     std::optional<Input> end_by_timeout(const State& state) const;
     /// Returns true if the application has had no output for longer than it usually pauses.
     bool is_quiet_for(sim::Duration least) const;
     void note_outputs(bool is_disturbed);
+    bool has_waited_for_outputs(const State& state) const;
+    /// Scales a time by the speed of the clock, because the application works in real time.
+    sim::Duration scaled(sim::Duration time) const;
 
     const RealClients& clients_;
     const LiveSource& source_;
+    std::optional<sim::Instant> began_;  // The time of the first call of look().
+    std::optional<State> last_state_;
+    sim::Instant state_since_ = sim::Instant::origin();
+    Listings listings_;
+    bool wants_listings_ = false;
+    sim::Instant listed_at_ = sim::Instant::origin();
+    /// The time of the last new output, or the last time at which the application was disturbed.
+    sim::Instant changed_at_ = sim::Instant::origin();
     sim::Instant next_look_ = sim::Instant::origin();
     /// The time of the last output, or of the last sign that more work is coming.
     sim::Instant busy_at_ = sim::Instant::origin();
@@ -54,8 +76,5 @@ private:
     std::optional<sim::Instant> output_at_;
     sim::Duration longest_pause_ = sim::Duration::zero();  // The longest time between two outputs.
 };
-
-/// Returns a sentence that describes the work that a stalled application has not done.
-std::string lack_of_app(const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

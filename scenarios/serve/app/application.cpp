@@ -5,6 +5,7 @@
 #include "model/events/app_records.h"
 #include "sim/events.h"
 #include "sim/simulation.h"
+#include "sim/sync/task_group.h"
 
 namespace assize::scenarios::serve {
 
@@ -18,6 +19,9 @@ constexpr int kMaxRestartsOfCopy = 4;
 }  // namespace
 
 void AppCopy::run(sim::Fiber& fiber) {
+    sim::TaskGroup listening(fiber);
+    if (is_service(number))
+        listening.spawn([this](sim::Fiber& task) { gateway.services().listen(task); });
     exited.wait_until(fiber, sim::Deadline::never(), [this] { return life.has_exited; });
     // Wait until the connections have ended, because the last requests of the program can still be
     // in transit after it has exited.
@@ -30,11 +34,17 @@ bool AppCopy::shut_down() {
     return true;
 }
 
-Application::Application(World& world, FaultDriver& faults, const Gateway& gateway)
+Application::Application(World& world, FaultDriver& faults, Gateway& gateway)
     : world_(world), faults_(faults) {
+    for (const ServicePlan& each : world.plan().app->services) {
+        AppCopy& service = services_.emplace_back(
+            static_cast<std::uint8_t>(kFirstService + services_.size()), gateway);
+        service.process = &world.add_client(each.process(), {}, service);
+    }
     for (const std::string& name : world.copies()) {
         AppCopy& copy =
             copies_.emplace_back(static_cast<std::uint8_t>(copies_.size() + 1), gateway);
+        copy.life.started_at = started_at_;
         copy.process = &world.add_client(name, {}, copy);
     }
     world.simulation().trace().subscribe(*this);
@@ -43,14 +53,16 @@ Application::Application(World& world, FaultDriver& faults, const Gateway& gatew
 void Application::on_event(const sim::Event& event) {
     if (event.as<model::AppAccepted>() || event.as<model::AppProcessed>()) reported_ += 1;
     const bool starts = event.as<sim::ProcessStarted>() != nullptr;
-    if (!starts && !event.as<model::AppMessage>()) return;
-    for (AppCopy& copy : copies_) {
-        if (copy.process->id() != event.emitter->process) continue;
-        if (starts) {
-            copy.life = {};
-            started_at_ = event.at;
+    if (!starts && !event.as<model::AppMessage>() && !event.as<model::ServiceMessage>()) return;
+    for (std::deque<AppCopy>* all : {&copies_, &services_}) {
+        for (AppCopy& copy : *all) {
+            if (copy.process->id() != event.emitter->process) continue;
+            if (starts) {
+                copy.life = {.started_at = event.at};
+                started_at_ = event.at;
+            }
+            copy.life.has_sent = !starts;
         }
-        copy.life.has_sent = !starts;
     }
 }
 
@@ -61,8 +73,16 @@ Input Application::input_of(model::AppEnded end) {
 void Application::apply(const Input& input) {
     if (input.kind == Input::Kind::kAppEnd)
         return finish({static_cast<model::AppEnd>(input.detail), input.socket != 0});
-    if (input.copy >= 1 && input.copy <= copies_.size() && copies_[input.copy - 1u].runs())
-        on_exit(copies_[input.copy - 1u], input.detail);
+    AppCopy* copy =
+        sim::find_by(is_service(input.copy) ? services_ : copies_, input.copy, &AppCopy::number);
+    if (copy && copy->runs()) on_exit(*copy, input.detail);
+}
+
+void Application::stop_services() {
+    for (AppCopy& service : services_) {
+        service.is_finished = true;
+        service.shut_down();
+    }
 }
 
 void Application::on_exit(AppCopy& copy, int status) {
@@ -73,7 +93,7 @@ void Application::on_exit(AppCopy& copy, int status) {
     // If a fault shut this application instance down, do not restart it here. The fault will
     // restart it.
     if (copy.life.is_signalled) return;
-    if (status == 0) {
+    if (status == 0 && !is_service(copy.number)) {
         copy.is_finished = true;
         return;
     }

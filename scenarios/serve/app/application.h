@@ -12,11 +12,11 @@
 
 namespace assize::scenarios::serve {
 
-/// The simulated process of one copy (instance) of the application. Faults act on the simulated
-/// process, and AppProcesses applies the same change to the real process. The simulated process
-/// owns the copy's connections. run() returns after the real process has exited.
+/// The simulated process of one copy (instance) of the application, or of a service. Faults act on
+/// the simulated process, and AppProcesses applies the same change to the real process. The
+/// simulated process owns the copy's connections. run() returns after the real process has exited.
 struct AppCopy final : Workload {
-    AppCopy(std::uint8_t its_number, const Gateway& its_gateway)
+    AppCopy(std::uint8_t its_number, Gateway& its_gateway)
         : number(its_number), gateway(its_gateway) {}
 
     void run(sim::Fiber& fiber) override;
@@ -25,11 +25,12 @@ struct AppCopy final : Workload {
     /// Returns true if the real process should be running.
     bool runs() const { return process->alive() && !life.has_exited; }
 
-    const std::uint8_t number;  // The number of this application instance, counted from 1.
-    const Gateway& gateway;
+    const std::uint8_t number;  // See Input::copy.
+    Gateway& gateway;
     sim::Process* process = nullptr;
     /// The state of this application instance since its latest start.
     struct Life {
+        sim::Instant started_at = sim::Instant::origin();
         bool has_sent = false;  // True once the instance has sent a request.
         bool is_signalled = false;
         bool has_exited = false;
@@ -42,19 +43,25 @@ struct AppCopy final : Workload {
 
 /// Owns and supervises the simulated instances (AppCopy) of the user's application. Like a service
 /// manager, it restarts an instance that exits with an error. If an instance exits with an error
-/// before the first fault has started, the test fails instead.
+/// before the first fault has started, the test fails instead. It supervises the services in the
+/// same way, but any exit of a service is an error.
 class Application final : private sim::TraceSubscriber {
 public:
     /// Adds the instances of the application to `world`, and starts them.
     /// Requires: the plan has an application. This object outlives the simulation, and the
     /// arguments stay valid as long as the simulation runs.
-    Application(World& world, FaultDriver& faults, const Gateway& gateway);
+    Application(World& world, FaultDriver& faults, Gateway& gateway);
 
     /// Applies an input of the kind kAppExit or kAppEnd. An invalid input is ignored.
     void apply(const Input& input);
     static Input input_of(model::AppEnded end);
 
+    /// Shuts down the services permanently. They outlast the copies, for the scenario's last
+    /// commands.
+    void stop_services();
+
     const std::deque<AppCopy>& copies() const { return copies_; }
+    const std::deque<AppCopy>& services() const { return services_; }
     /// Returns how the test of the application ended, or std::nullopt while the test is running.
     const std::optional<model::AppEnded>& end() const { return end_; }
     /// Returns the most recent time at which any instance of the application started.
@@ -72,6 +79,7 @@ private:
     World& world_;
     FaultDriver& faults_;
     std::deque<AppCopy> copies_;
+    std::deque<AppCopy> services_;
     std::optional<model::AppEnded> end_;
     sim::Instant started_at_ = world_.simulation().now();
     std::int64_t reported_ = 0;

@@ -4,14 +4,21 @@
 
 namespace assize::scenarios::serve {
 
-sim::Result<void, std::string> RealTimeRunner::start(std::uint8_t copy) {
+sim::Result<void, std::string> RealTimeRunner::start(std::uint8_t copy, const ProgramSpec& spec) {
     // This waits until the previous child has exited, because it may still hold a lock or a port.
     children_.erase(copy);
-    return children_[copy].start(setup_.words,
-                                 {.output = setup_.output,
-                                  .environment = {{"ASSIZE_COPY", std::to_string(copy)},
-                                                  {"ASSIZE_REPORT", setup_.report.string()},
-                                                  {"ASSIZE_APP_DIR", setup_.folder.string()}}});
+    os::ChildOptions options{.output = setup_.output,
+                             .file = spec.log,
+                             .appends = true,
+                             .environment = spec.environment,
+                             .hidden_variables = spec.hidden_variables,
+                             .folder = spec.working_folder,
+                             .output_file = spec.standard_output,
+                             .user = spec.user};
+    options.environment["ASSIZE_REPORT"] = setup_.report;
+    options.environment["ASSIZE_APP_DIR"] = setup_.folder;
+    if (!spec.own_folder.empty()) options.environment["ASSIZE_SERVICE_DIR"] = spec.own_folder;
+    return children_[copy].start(spec.words, options);
 }
 
 std::uint8_t RealTimeRunner::copy_at(int descriptor) {

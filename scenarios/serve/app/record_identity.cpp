@@ -69,4 +69,14 @@ std::optional<std::string> identity_in(const model::wire::Record& record,
     return printable_identity(part->text());
 }
 
+std::string printable_content(const std::optional<model::wire::Bytes>& bytes) {
+    if (!bytes) return "(null)";
+    const std::string_view text = bytes->text();
+    if ((text.size() != 4 && text.size() != 8) || text.front() != '\0')
+        return printable_identity(text);
+    std::uint64_t number = 0;
+    for (const char each : text) number = number << 8U | static_cast<unsigned char>(each);
+    return fmt::format("{} (int{})", number, text.size() * 8);
+}
+
 }  // namespace assize::scenarios::serve

@@ -11,8 +11,8 @@
 
 #include "scenarios/console/interrupt.h"
 #include "scenarios/launch/limits.h"
-#include "scenarios/plan/app_plan.h"
 #include "scenarios/run/run_folder.h"
+#include "sim/containers.h"
 #include "sim/native/supervisor/supervisor.h"
 #include "sim/scope_exit.h"
 
@@ -33,11 +33,10 @@ constexpr std::array kChangingVariables{"ASSIZE_URL=", "ASSIZE_TOKEN=", "_=",   
                                         "SHLVL=",      "TERM=",         "TERM_",    "SSH_",
                                         "TMUX",        "XDG_SESSION_",  "WINDOWID="};
 
-std::vector<std::string> environment_of_copy(std::uint8_t copy) {
+std::vector<std::string> environment_of_program(const ProgramSpec& spec) {
     const std::string own = supervisor::kMountFolder;
     const char* java_options = std::getenv("JAVA_TOOL_OPTIONS");
     std::map<std::string, std::string> all{
-        {"ASSIZE_COPY", std::to_string(copy)},
         {"ASSIZE_REPORT", own + "/report"},
         {"ASSIZE_APP_DIR", own + "/app"},
         // Two sessions would choose the same names for their files in a shared folder.
@@ -51,10 +50,13 @@ std::vector<std::string> environment_of_copy(std::uint8_t copy) {
         {"PYTHONDONTWRITEBYTECODE", "1"},
         // The C library then sends its DNS queries with a call that the supervisor reads.
         {"RES_OPTIONS", "single-request"}};
+    all.insert(spec.environment.begin(), spec.environment.end());
+    if (!spec.own_folder.empty()) all["ASSIZE_SERVICE_DIR"] = own + "/service";
     for (char** each = environ; *each; ++each) {
         const std::string entry = *each;
         const std::size_t equals = entry.find('=');
-        if (std::ranges::none_of(kChangingVariables,
+        if (!sim::contains(spec.hidden_variables, entry.substr(0, equals)) &&
+            std::ranges::none_of(kChangingVariables,
                                  [&](const char* start) { return entry.starts_with(start); }))
             all.emplace(entry.substr(0, equals), entry.substr(equals + 1));
     }
@@ -73,16 +75,12 @@ sim::Result<os::PrivateFolder, std::string> prepare_virtual_time() {
     if (const auto obstacle = supervisor::find_obstacle(kProcessIdsOfStart))
         return sim::Failure("--virtual-time does not work here, because Assize " + *obstacle);
     const os::PrivateFolder folder = TRY(os::make_private_folder());
-    // The path of a socket has at most 107 bytes, so name the folder by a descriptor.
-    const auto opened =
-        std::make_shared<os::OwnedDescriptor>(open(folder->c_str(), O_PATH | O_CLOEXEC));
-    return os::PrivateFolder(
-        new std::filesystem::path(fmt::format("/proc/self/fd/{}", opened->get())),
-        [folder, opened](const std::filesystem::path* name) { delete name; });
+    return os::with_short_path(folder);
 }
 
 struct VirtualTimeRunner::Machine {
     struct Copy {
+        supervisor::Sandbox sandbox = {};
         sim::Process* process = nullptr;
         supervisor::Program* program = nullptr;  // Null unless the copy runs.
         std::optional<sim::Result<int, std::string>> result;
@@ -147,19 +145,25 @@ void VirtualTimeRunner::in_simulation(const std::function<void()>& action) {
     std::fflush(stream);
 }
 
-sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy) {
+sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy,
+                                                        const ProgramSpec& spec) {
     std::error_code ignored;
     const char* home = std::getenv("HOME");
-    const supervisor::Sandbox sandbox{.command = setup_.words,
-                                      .environment = environment_of_copy(copy),
-                                      .mounts = {{"app", setup_.folder}, {"report", setup_.report}},
-                                      .working_folder = std::filesystem::current_path(ignored),
-                                      .output = log_,
-                                      .home_of_user = home ? home : "/"};
+    const std::filesystem::path here = std::filesystem::current_path(ignored);
     Machine::Copy& started = machine_->copies[copy];
+    started.sandbox = {
+        .command = spec.words,
+        .environment = environment_of_program(spec),
+        .mounts = {{"app", setup_.folder}, {"report", setup_.report}},
+        .working_folder = spec.working_folder.empty() ? here : here / spec.working_folder,
+        .output = spec.log.empty() ? log_ : spec.log,
+        .home_of_user = home ? home : "/",
+        .standard_output = spec.standard_output,
+        .moved_port = spec.moved_port};
+    if (!spec.own_folder.empty()) started.sandbox.mounts["service"] = spec.own_folder;
     started.result.reset();
-    const auto body = [&started, &machine = *machine_, sandbox](sim::Fiber& fiber) {
-        supervisor::Sandbox own = sandbox;
+    const auto body = [&started, &machine = *machine_](sim::Fiber& fiber) {
+        supervisor::Sandbox own = started.sandbox;
         own.skipped_process_ids = machine.starts++ % kRangesOfProcessIds * kProcessIdsOfStart;
         supervisor::Program program(machine.tracer, std::move(own));
         started.program = &program;
@@ -168,8 +172,11 @@ sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy) {
     };
     in_simulation([&] {
         if (started.process) return started.process->start();
-        const std::string name = name_of_copy(copy);
-        started.process = &machine_->simulation.add_host({.name = name}).start(name, body);
+        // The clock of a host that is added later must not start at the date of the first one.
+        sim::ClockOptions clock;
+        clock.wall_at_start = clock.wall_at_start + machine_->simulation.now().since_origin();
+        started.process = &machine_->simulation.add_host({.name = spec.name, .clock = clock})
+                               .start(spec.name, body);
     });
     if (started.result && !*started.result) return sim::Failure(started.result->error());
     return {};

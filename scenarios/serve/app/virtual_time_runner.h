@@ -28,7 +28,7 @@ public:
                       sim::Duration date);
     ~VirtualTimeRunner() override;
 
-    sim::Result<void, std::string> start(std::uint8_t copy) override;
+    sim::Result<void, std::string> start(std::uint8_t copy, const ProgramSpec& spec) override;
     void signal(std::uint8_t copy, int number) override;
     std::optional<int> exit_status(std::uint8_t copy) override;
     std::uint8_t copy_at(int descriptor) override;

@@ -87,7 +87,8 @@ void Gateway::note_rejection(const model::RequestRejected& rejection, sim::Event
 }
 
 bool Gateway::has_connections_of(std::uint8_t copy) const {
-    return std::ranges::any_of(links_, [&](const auto& each) { return each.second.copy == copy; });
+    return services_.is_sending(copy) ||
+           std::ranges::any_of(links_, [&](const auto& each) { return each.second.copy == copy; });
 }
 
 Backlog Gateway::backlog_of(SocketId socket) const {
@@ -119,6 +120,12 @@ void Gateway::apply(const Input& input) {
                                                       ClientProgress::ClosedBy::kClient);
             close(found->second, Output::Kind::kClose);
             return;
+        case Input::Kind::kServiceOpen:
+        case Input::Kind::kServiceMessage:
+        case Input::Kind::kServiceClose: return services_.apply(input, process_of(input.copy));
+        case Input::Kind::kCommandEnded:
+        case Input::Kind::kReferences:
+        case Input::Kind::kStopServices:
         case Input::Kind::kAppExit:
         case Input::Kind::kAppEnd:
         case Input::Kind::kAddFault:
@@ -134,11 +141,20 @@ void Gateway::apply(const Input& input) {
     }
 }
 
+sim::Process* Gateway::process_of(std::uint8_t program) const {
+    const auto& app = world_.plan().app;
+    if (!app || program == 0) return nullptr;
+    if (program <= app->copies) return &world_.process(name_of_copy(program));
+    const auto index = static_cast<std::size_t>(program - kFirstService);
+    return index < app->services.size() ? &world_.process(app->services[index].process()) : nullptr;
+}
+
 void Gateway::open(const Input& input) {
     const SocketId socket = input.socket;
-    if (input.detail >= listeners_.size() || input.copy > world_.copies().size()) return;
+    const std::uint8_t copy = is_task(input.copy) ? 0 : input.copy;
+    if (input.detail >= listeners_.size() || (copy != 0 && !process_of(copy))) return;
     if (links_.contains(socket)) return;
-    sim::Process& owner = input.copy == 0 ? process_ : world_.process(name_of_copy(input.copy));
+    sim::Process& owner = copy == 0 ? process_ : *process_of(copy);
     if (!owner.alive()) return outputs_.push_back({Output::Kind::kReset, socket});
     if (links_.size() >= kLinksMax) {
         outputs_.push_back({Output::Kind::kReset, socket});
@@ -146,7 +162,8 @@ void Gateway::open(const Input& input) {
     }
     Link& link = links_[socket];
     link.socket = socket;
-    link.copy = input.copy;
+    link.copy = copy;
+    link.counts = !is_service(copy) && input.copy != kSetupTask;
     link.listener = &listeners_[input.detail];
     if (const auto& issuers = link.listener->tls_issuers; issuers && !issuers->empty()) {
         link.credentials = {certificate_in(input.frame), *issuers};
@@ -186,7 +203,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     if (request->exchange.has_response) link.unanswered.push_back(request);
     link.backlog = {link.backlog.requests + 1, link.backlog.bytes + frame.size()};
     link.changed.notify_all();
-    requests_ += 1;
+    requests_ += link.counts ? 1 : 0;
 }
 
 void Gateway::drop(SocketId socket, DropReason reason) {

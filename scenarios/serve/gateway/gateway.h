@@ -13,6 +13,7 @@
 
 #include "checkers/app/rejected_requests.h"
 #include "scenarios/run/target/world.h"
+#include "scenarios/serve/gateway/service_links.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 #include "scenarios/serve/recorder/recorder.h"
 #include "sim/network/connection.h"
@@ -66,6 +67,7 @@ public:
     /// Returns the outputs since the last call.
     std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
 
+    ServiceLinks& services() { return services_; }
     sim::Simulation& simulation() const { return process_.simulation(); }
     /// Runs the simulation until `limit`, together with the real nodes if there are any.
     void advance(sim::Instant limit) const { world_.cluster().advance(limit); }
@@ -75,7 +77,9 @@ public:
     Backlog backlog_of(SocketId socket) const;
     /// Returns the total size of all backlogs, including connections that the client has closed.
     std::size_t backlog_bytes() const;
-    /// These methods return the number of requests and of dropped connections so far.
+    /// These methods return the number of requests and of dropped connections so far. The requests
+    /// of the services and of the scenario's setup do not count, because they precede the
+    /// application.
     std::int64_t requests() const { return requests_; }
     std::int64_t dropped() const { return dropped_; }
     const checkers::app::RejectedRequests& rejected() const { return rejected_; }
@@ -93,6 +97,7 @@ private:
     struct Link {
         SocketId socket = 0;
         std::uint8_t copy = 0;  // The number of the application instance. See Input::copy.
+        bool counts = true;     // See requests().
         const ServedListener* listener = nullptr;
         model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
@@ -112,6 +117,8 @@ private:
     };
 
     void note_rejection(const model::RequestRejected& rejection, sim::EventId event);
+    /// Returns the simulated process of a copy or a service, or null.
+    sim::Process* process_of(std::uint8_t program) const;
     void open(const Input& input);
     void enqueue(Link& link, const model::wire::Bytes& frame);
     void drop(SocketId socket, DropReason reason);
@@ -130,6 +137,7 @@ private:
     std::vector<ServedListener> listeners_;
     Recorder& recorder_;
     std::map<SocketId, Link> links_;  // A fiber of process_ removes each link when it ends.
+    ServiceLinks services_{world_};
     std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
     checkers::app::RejectedRequests rejected_;

@@ -24,6 +24,7 @@ void Recording::run_until(Gateway& gateway, sim::Instant limit) {
     }
     gateway.advance(limit);
     gateway.take_outputs();
+    gateway.services().take_outputs();
 }
 
 }  // namespace assize::scenarios::serve

@@ -18,7 +18,7 @@
 #include "scenarios/run/target/recovery_check.h"
 #include "scenarios/run/target/world.h"
 #include "scenarios/run/workloads/workloads.h"
-#include "scenarios/serve/app/app_watch.h"
+#include "scenarios/serve/app/app_position.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "scenarios/serve/gateway/background_work.h"
 #include "scenarios/serve/plan_with_listeners.h"
@@ -76,6 +76,9 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
     if (!world.plan().app) return;
+    std::int32_t program = kFirstService;
+    for (const ServicePlan& each : world.plan().app->services)
+        recorder_->activity().add_service(each.process(), program++);
     for (const auto& each : world.plan().app->offsets)
         recorder_->activity().add_group(each.first, began_);
 }
@@ -126,7 +129,7 @@ void RealClients::close() {
 // --- The application.
 
 bool RealClients::has_fed_all() const {
-    return workloads_ && workloads_->sends_have_ended();
+    return workloads_ && workloads_->sends_have_ended() && !evidence_->awaits_load();
 }
 
 // --- Faults.
@@ -142,6 +145,12 @@ void RealClients::obey(const Input& command) {
                                                      sim::Duration::milliseconds(command.socket),
                                                      command.detail == 1 ? kRuns : kNone);
     }
+    if (command.kind == Input::Kind::kCommandEnded)
+        return evidence_->on_command_ended(CommandOutcome::of(command));
+    if (command.kind == Input::Kind::kReferences)
+        return evidence_->on_references(command.frame.text());
+    if (command.kind == Input::Kind::kStopServices)
+        return application_ ? application_->stop_services() : void();
     if (command.kind == Input::Kind::kAppExit || command.kind == Input::Kind::kAppEnd) {
         if (application_) application_->apply(command);
         if (!application_ || !application_->end()) return;
@@ -293,12 +302,28 @@ void RealClients::check(checkers::CheckerSet& checked, checkers::OutsideEvidence
     if (!gateway_) return;
     add_activity(outside);
     evidence_->check(checked, outside);
+    add_bypassed_services(outside);
     outside.party_for = [this, party_for = outside.party_for](const auto& property) {
         checkers::Responsibility found = party_for(property);
         if (found.party != checkers::Party::kCluster)
             found.library = recorder_->processes().library_of(found.client, header_.library);
         return found;
     };
+}
+
+/// In real time, a program can connect to a service's own port, where no network fault reaches it.
+void RealClients::add_bypassed_services(checkers::OutsideEvidence& outside) const {
+    for (const FaultStatus& fault : faults()) {
+        if (kind_of(fault.plan.action).area != model::FaultArea::kNetwork) continue;
+        for (const std::string& target : fault.targets) {
+            const ServicePlan* service = find_service(world_->plan().app, target);
+            if (!service || !service->has_port() || gateway_->services().was_used(target)) continue;
+            return outside.unknowns.push_back(fmt::format(
+                "a network fault names the service {}, but the application never connected to it "
+                "at the port in {}",
+                service->name, variable_of(*service, "PORT")));
+        }
+    }
 }
 
 void RealClients::add_activity(checkers::OutsideEvidence& outside) const {

@@ -66,7 +66,7 @@ public:
     /// one observation.
     /// Requires: the caller is not a fiber.
     const ClusterObservation& observation() const;
-    /// Returns true once the plan's producers have nothing more to send.
+    /// Returns true once the plan's producers and its load have nothing more to send.
     bool has_fed_all() const;
     /// Returns a scenario with the topics and other names that a new fault may currently refer to.
     Scenario scenario_for_faults() const;
@@ -94,6 +94,7 @@ private:
     void observe_activity();
     void note_topics();
     void note_polled_settings();
+    void add_bypassed_services(checkers::OutsideEvidence& outside) const;
     void add_activity(checkers::OutsideEvidence& outside) const;
 
     SessionHeader header_;

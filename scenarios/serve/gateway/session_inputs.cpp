@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <limits>
 #include <span>
@@ -22,6 +23,7 @@ constexpr std::size_t kEntryPrefix = 8;  // Each entry starts with its size and 
 constexpr auto kEntryFormat = model::wire::Format::kFlexible;
 constexpr auto kFrameCodec = model::wire::Compression::kZstd;
 constexpr std::int8_t kIsCompressed = 0x40;  // A flag in the byte that stores the kind of an input.
+constexpr std::uint8_t kHasStatus = 0x80;    // A flag beside the role of a CommandOutcome.
 constexpr std::size_t kCompressedFromBytes = 16 * 1024;
 
 std::vector<std::byte> entry_after(std::string_view prefix, const std::vector<std::byte>& body) {
@@ -34,6 +36,37 @@ std::vector<std::byte> entry_after(std::string_view prefix, const std::vector<st
 }
 
 }  // namespace
+
+Input CommandOutcome::to_input() const {
+    const std::string text = message + "\n" + output;
+    return {.kind = Input::Kind::kCommandEnded,
+            .socket = listing,
+            .detail = static_cast<std::uint8_t>(static_cast<int>(role) | (status ? kHasStatus : 0)),
+            .frame = model::wire::Bytes::copy_of(std::as_bytes(std::span(text))),
+            .copy = status.value_or(0)};
+}
+
+CommandOutcome CommandOutcome::of(const Input& input) {
+    const std::string_view text = input.frame.text();
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    return {.role = std::min(static_cast<model::AppCommand>(input.detail & ~kHasStatus),
+                             model::AppCommand::kCheck),
+            .listing = input.socket,
+            .status = (input.detail & kHasStatus) != 0 ? std::optional(input.copy) : std::nullopt,
+            .message = std::string(text.substr(0, end)),
+            .output = std::string(text.substr(std::min(end + 1, text.size())))};
+}
+
+std::vector<std::string_view> CommandOutcome::lines() const {
+    std::vector<std::string_view> all;
+    for (std::string_view rest = output; !rest.empty();) {
+        std::string_view line = rest.substr(0, rest.find('\n'));
+        rest.remove_prefix(std::min(line.size() + 1, rest.size()));
+        if (line.ends_with('\r')) line.remove_suffix(1);
+        if (!line.empty()) all.push_back(line);
+    }
+    return all;
+}
 
 std::vector<std::byte> to_bytes(const SessionHeader& header) {
     model::wire::Writer body;
@@ -109,7 +142,8 @@ std::optional<Input> SessionReader::next() {
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
     if (reader.remaining() > 0) input.copy = static_cast<std::uint8_t>(reader.int8());
-    if (!reader.ok() || input.kind > Input::Kind::kReport || is_whole_ || input.at < last_at_) {
+    if (!reader.ok() || input.kind > Input::Kind::kStopServices || is_whole_ ||
+        input.at < last_at_) {
         return damaged();
     }
     if ((kind & kIsCompressed) != 0) {

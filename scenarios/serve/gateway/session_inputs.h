@@ -5,8 +5,10 @@
 #include <istream>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "model/events/trial_values.h"
 #include "model/security/certificate.h"
 #include "model/wire/bytes.h"
 #include "sim/result.h"
@@ -20,6 +22,23 @@ using SocketId = std::uint32_t;
 /// The ways in which the application's report file (ASSIZE_REPORT) can change. The file has new
 /// lines, or it was truncated, or it is complete because the user's command has exited with code 0.
 enum class ReportNews : std::uint8_t { kLines, kTruncated, kCommandSucceeded };
+
+// The programs of a session have numbers. The copies of the application are counted from 1, and the
+// services from kFirstService. A task is a command of the scenario, which has no simulated process.
+inline constexpr std::uint8_t kFirstService = 64;
+inline constexpr std::uint8_t kSetupTask = 128;
+inline constexpr std::uint8_t kLoadTask = 129;
+inline constexpr std::uint8_t kListingTask = 130;
+inline constexpr std::uint8_t kCheckTask = 131;
+constexpr bool is_task(std::uint8_t program) {
+    return program >= kSetupTask;
+}
+constexpr bool is_service(std::uint8_t program) {
+    return program >= kFirstService && !is_task(program);
+}
+
+/// An end of a connection to a service.
+enum class LinkEnd : std::uint8_t { kClient, kService };
 
 /// An action of a real client, or a command of the user. Inputs are the only way in which the
 /// outside world affects the simulation.
@@ -50,16 +69,39 @@ struct Input {
         /// The report file changed. `detail` is a ReportNews. `frame` contains the new lines. The
         /// field `socket` is reused for the number of the first new line.
         kReport,
+        kServiceOpen,  // A program connected to a service. `detail` is the index of the service.
+        /// The LinkEnd in `detail` sent bytes. If they start a message, `frame` has its command, a
+        /// line feed and its text (see model::ServiceMessage).
+        kServiceMessage,
+        kServiceClose,  // The LinkEnd in `detail` closed the connection.
+        kCommandEnded,  // See CommandOutcome.
+        kReferences,    // `frame` contains the results of the runs without faults, as JSON.
+        kStopServices,
     };
     Kind kind;
     SocketId socket = 0;
     std::uint8_t detail = 0;
     model::wire::Bytes frame = {};  // For kFrame, the request with its size prefix.
     sim::Instant at = sim::Instant::origin();
-    /// The number of the application instance, counted from 1. For kOpen, the value is 0 if a
-    /// program other than the application opened the connection.
+    /// The number of the program. For kOpen, the value is 0 if Assize has not started the program
+    /// that opened the connection.
     std::uint8_t copy = 0;
     bool operator==(const Input&) const = default;
+};
+
+/// The end of a task. See model::AppCommandEnded.
+struct CommandOutcome {
+    model::AppCommand role;
+    std::uint32_t listing = 0;
+    std::optional<std::uint8_t> status = std::nullopt;
+    std::string message = {};  // It has no line feed.
+    std::string output = {};   // The standard output of a listing that has succeeded.
+
+    Input to_input() const;
+    /// Requires: The kind of the input is kCommandEnded.
+    static CommandOutcome of(const Input& input);
+    /// Returns the lines of `output` that are not empty, without their line ends.
+    std::vector<std::string_view> lines() const;
 };
 
 /// The circumstances of a session. They are recorded because the brokers' responses or the verdict

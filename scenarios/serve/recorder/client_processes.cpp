@@ -26,8 +26,8 @@ std::string process_name_of(std::string_view client_id) {
     for (char& c : name) {
         if (!std::isalnum(static_cast<unsigned char>(c)) && c != '-') c = '_';
     }
-    for (const char* taken :
-         {"app-", "broker", "controller", "zookeeper", "reader", "operator", "outside"}) {
+    for (const char* taken : {"app-", "service-", "broker", "controller", "zookeeper", "reader",
+                              "operator", "outside"}) {
         if (name.starts_with(taken)) return "client-" + name;
     }
     return name.empty() ? "client" : name;

@@ -30,7 +30,7 @@ sim::Duration scaled_by(sim::Duration duration, double factor) {
 
 LiveSource::LiveSource(std::vector<os::ListeningPort> ports, SocketSecurity security,
                        Mailbox& mailbox, LiveSourceOptions options)
-    : sockets_(std::move(ports), std::move(security), options.copy_at),
+    : sockets_(std::move(ports), std::move(security), options.copy_at, options.relay),
       mailbox_(mailbox),
       options_(std::move(options)),
       pace_{.speed = options_.speed} {}

@@ -52,6 +52,7 @@ struct LiveSourceOptions {
     /// If this is set, the clients run in virtual time. The simulation then keeps in step with
     /// their clock instead of the wall clock, and nothing depends on real time.
     RunClients run_clients = nullptr;
+    ServiceRelay* relay = nullptr;
 };
 
 /// Provides inputs from real sockets and from mailbox jobs, and keeps virtual time in step with the

@@ -46,10 +46,11 @@ const char* explanation_of(DropReason reason) {
 }  // namespace
 
 Sockets::Sockets(std::vector<os::ListeningPort> ports, SocketSecurity security,
-                 std::function<std::uint8_t(int)> copy_at)
+                 std::function<std::uint8_t(int)> copy_at, ServiceRelay* relay)
     : ports_(std::move(ports)),
       security_(std::move(security)),
       copy_at_(std::move(copy_at)),
+      relay_(relay),
       secrets_(std::move(security_.secrets), std::move(security_.users)),
       clients_max_(connections_allowed()) {
     security_.ports.resize(ports_.size());
@@ -63,6 +64,7 @@ void Sockets::wait(const Gateway& gateway, int other, sim::Duration timeout,
     std::vector<pollfd> polled;
     for (const auto& [id, client] : clients_) polled.push_back(client.socket.interest());
     for (const os::ListeningPort& port : ports_) polled.push_back({port.descriptor(), POLLIN, 0});
+    if (relay_) relay_->add_interests(polled);
     std::int64_t ns = has_inputs ? 0 : std::max<std::int64_t>(timeout.nanoseconds(), 0);
     // This call does not watch `other`, which becomes readable at a moment of real time.
     if (run_clients) run_clients(polled, sim::Duration::nanoseconds(std::exchange(ns, 0)));
@@ -76,6 +78,9 @@ void Sockets::wait(const Gateway& gateway, int other, sim::Duration timeout,
     for (std::size_t i = 0; i < ports_.size(); ++i) {
         if (result++->revents != 0) accept(static_cast<std::uint8_t>(i), gateway);
     }
+    if (relay_)
+        std::ranges::move(relay_->on_ready({result, polled.end()}, copy_at_),
+                          back_inserter(inputs_));
     limit_memory(gateway);
 }
 
@@ -190,6 +195,7 @@ void Sockets::deliver(Gateway& gateway) {
             ports_[i].reject();
         }
     }
+    if (relay_) relay_->deliver(gateway.services().take_outputs());
     for (Output& output : gateway.take_outputs()) {
         const auto found = clients_.find(output.socket);
         if (found == clients_.end()) continue;

@@ -14,6 +14,7 @@
 #include "scenarios/serve/gateway/gateway.h"
 #include "scenarios/serve/sockets/client_socket.h"
 #include "scenarios/serve/sockets/secret_filter.h"
+#include "scenarios/serve/sockets/service_relay.h"
 #include "sim/native/os/listening_port.h"
 
 namespace assize::scenarios::serve {
@@ -49,9 +50,10 @@ class Sockets {
 public:
     /// `ports` has one port for each listener of the gateway. `copy_at` takes the descriptor of a
     /// new connection, and returns the number of the application instance that opened it (see
-    /// Input::copy).
+    /// Input::copy). If `relay` is not null, its sockets are served too, and it must outlive this
+    /// object.
     Sockets(std::vector<os::ListeningPort> ports, SocketSecurity security,
-            std::function<std::uint8_t(int)> copy_at);
+            std::function<std::uint8_t(int)> copy_at, ServiceRelay* relay = nullptr);
 
     /// Waits until there is an input or the descriptor `other` is readable. Waits for at most
     /// `timeout` of real time. If `run_clients` is set, calls it instead of waiting.
@@ -66,6 +68,7 @@ public:
     void close_all() {
         clients_.clear();
         inputs_.clear();
+        if (relay_) relay_->close_all();
     }
     Secrets& passwords() { return secrets_.passwords(); }
     /// Returns true if no client is connected, and all inputs were taken.
@@ -95,6 +98,7 @@ private:
     std::vector<os::ListeningPort> ports_;
     SocketSecurity security_;
     std::function<std::uint8_t(int)> copy_at_;
+    ServiceRelay* relay_;
     SessionSecrets secrets_;
     std::size_t clients_max_;
     std::map<SocketId, Client> clients_;

@@ -62,6 +62,22 @@ public:
     }
     void crash() { tell("app-1", sim::ProcessDied{sim::Death::kCrash}, {}); }
     void complete() { tell("outside", model::AppEnded{model::AppEnd::kExited, true}, {}); }
+    /// Stops the application before it has finished.
+    void interrupt() { tell("outside", model::AppEnded{model::AppEnd::kInterrupted, false}, {}); }
+    /// Runs the listing with the number 0.
+    void list(const std::vector<std::string>& lines, std::optional<std::int32_t> status = 0) {
+        for (const std::string& each : lines) tell("outside", model::AppListed{0, each}, {});
+        end_command(model::AppCommand::kListing, status);
+    }
+    void end_command(model::AppCommand role, std::optional<std::int32_t> status) {
+        tell("outside", model::AppCommandEnded{role, 0, status, "its message"}, {});
+    }
+    void execute(std::string_view sql) {
+        tell("service-db",
+             model::ServiceMessage{"app-1", "service-db", model::MessageSide::kResponse, "", sql},
+             {});
+    }
+    AppSetup& app() { return setup_; }
     void expire(const std::string& topic, std::int64_t below) {
         partition(topic + "-0").delete_below(starts_[topic] = below);
         std::erase_if(logs_[topic], [&](const Read& each) { return each.offset < below; });
@@ -80,6 +96,8 @@ public:
         note_fired(least());
         note_fired(most());
         note_fired(order());
+        note_fired(*judged.find(Property::kAppCheck));
+        note_fired(*judged.find(Property::kAppResult));
         std::string text =
             fmt::format("{} {}", to_string(least().status), to_string(most().status));
         if (delivery >= judged.deliveries.size()) return text;

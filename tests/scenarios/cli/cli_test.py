@@ -318,6 +318,20 @@ class Init(unittest.TestCase):
         verdict = json.loads(assize("run", self.file, "--json").stdout)
         self.assertGreater(verdict["stats"]["faults"], 1)
 
+    def test_the_scenario_for_a_service_is_valid_also_with_its_commented_keys(self):
+        self.file = self.folder / "app.toml"
+        printed = assize("init", "--app", "app.toml").stdout
+        for command in "serve", "hunt":
+            self.assertIn(f"assize {command} app.toml --allow-commands --virtual-time -- COMMAND",
+                          printed)
+        text = self.file.read_text()
+        for each in text, re.sub(r"(?m)^# (?=\[\[|\w+ = )", "", text):
+            self.file.write_text(each)
+            # Only a valid scenario gets as far as the question of its commands.
+            answer = assize("serve", "app.toml", "--", "true")
+            self.assertEqual(answer.returncode, 65)
+            self.assertIn("--allow-commands", answer.stderr)
+
     def test_an_existing_file_is_never_replaced(self):
         self.file.write_text("mine")
         answer = assize("init")

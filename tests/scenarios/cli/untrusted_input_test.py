@@ -79,6 +79,8 @@ class Scenarios(HostileFolder):
         for name in self.secret, "../secret", "link", ".git/config", "../inside/a":
             self.write("in/s.toml", f'{SCENARIO}file = "{name}"')
             self.assert_refused("run in/s.toml", "s.toml:7:8: .*--allow-files")
+            self.write("in/s.toml", f'{SCENARIO}binary_file = "{name}"')
+            self.assert_refused("run in/s.toml", "s.toml:7:15: .*--allow-files")
 
     def test_the_command_line_allows_a_file_and_the_printed_command_does_too(self):
         self.assize("run in/s.toml --set producer.0.file=secret")

@@ -177,6 +177,35 @@ class Causes(ExplanationTest):
             '{ at = "1s", for = "9s", cut = { from = "producer-1", to = "broker-1" } }', NO_RERUNS)
         self.assertIn("its Produce request, because the network between them was cut", said)
 
+    def test_a_replica_that_a_reassignment_adds_is_counted(self):
+        said = self.explain_faults(
+            '{ at = "1s", for = "30s", cut = { from = "broker-2", to = "broker-1" } }, '
+            '{ at = "2s", reassign = { partition = "t-0", replicas = [2] } }, '
+            '{ at = "4s", for = "20s", crash = "broker-1" }', NO_RERUNS,
+            "--set=topic.0.assignment=[[1]]", "--set=topic.0.config.min.insync.replicas=1")
+        self.assertIn("no other in-sync replica was running", said)
+        self.assertNotIn("t-0 has no other replica", said)
+
+    def test_a_dead_producer_does_not_miss_its_coordinator(self):
+        said = self.explain_faults(
+            '{ at = "1s", for = "40s", crash = "producer-1" }, '
+            '{ at = "5s", for = "20s", crash = "brokers" }', NO_RERUNS,
+            "--set=producer.0.config.transactional.id=x")
+        self.assertNotIn("had no transaction coordinator", said)
+
+    def test_a_retention_that_an_operator_has_lowered_gets_no_advice_for_the_old_value(self):
+        said = self.explain_faults(
+            '{ at = "1s", for = "20s", shut_down = "consumer-1" }, { at = "2s", for = "15s", '
+            'alter_topic = { topic = "t", config."retention.ms" = 2000 } }', NO_RERUNS,
+            "--set=cluster.config.log.retention.check.interval.ms=1000",
+            "--set=topic.0.config.internal.segment.bytes=512")
+        self.assertIn("SKIPPED", said)
+        self.assertNotIn("Set retention.ms", said)
+
+    def test_a_fault_is_needed_if_the_second_effect_of_the_first_line_needs_it(self):
+        self.assertIn("OUTAGE", self.explain("slow_member_pauses"))
+        self.assertEqual(self.verdict["needed_faults"], [0, 1])
+
     def test_a_full_disk_gets_a_fix(self):
         said = self.explain_faults('{ at = "1s", for = "20s", disk_full = "brokers" }', NO_RERUNS)
         self.assertIn("limit the topics with retention.bytes", said)

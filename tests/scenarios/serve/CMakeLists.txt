@@ -16,3 +16,13 @@ assize_script_test(serve_hostile SCRIPT hostile_test.py LABEL serve ARGUMENTS $<
 assize_script_test(serve_virtual_time SCRIPT virtual_time_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>
                    SLOW "*.test_a_hunt_prints_*")
+assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
+                   $<TARGET_FILE:assize>
+                   SLOW "*.test_a_hunt_finds_*"
+                        "*.test_each_way_to_lose_*"
+                        "*.test_in_real_time_network_*"
+                        "*.test_a_second_kafka_*"
+                        "*.test_a_filter_is_*"
+                        "*.test_work_in_a_retry_*"
+                        "*.test_a_load_feeds_*"
+                        "*.test_a_pause_a_partition_*")

@@ -4,6 +4,7 @@
     feed_test.py PROGRAM
 """
 
+import base64
 import json
 import unittest
 
@@ -24,6 +25,15 @@ for record in consumer.consume(int(sys.argv[1])):
     producer.produce("copies", record.value(), headers=headers)
 producer.flush()
 json.dump(seen, open(os.environ["ASSIZE_APP_DIR"] + "/seen.json", "w"))
+"""
+# Keeps the bytes that it has read, in hexadecimal.
+READ_BYTES = """
+import json, os, sys
+from confluent_kafka import Consumer, TopicPartition
+consumer = Consumer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "group.id": "g"})
+consumer.assign([TopicPartition("orders", 0, 0)])
+seen = [[each.key(), each.value(), each.headers()] for each in consumer.consume(int(sys.argv[1]))]
+json.dump(seen, open(os.environ["ASSIZE_APP_DIR"] + "/seen.json", "w"), default=bytes.hex)
 """
 
 
@@ -68,6 +78,33 @@ class Feed(ServeTest):
         self.assertRegex(read.stdout, r"copy[.\d]*/2")
         self.assertNotIn("producer-1", read.stdout)
         (self.folder / "items.txt").unlink()
+        self.assert_replays(server, verdict)
+
+    def test_an_application_gets_the_bytes_of_binary_records(self):
+        records = [{"key": b"\xc8\x00", "value": bytes(range(256)), "headers": {"a": b"\x00\xff"}},
+                   {"key": b"\xc9\x00", "value": None}, {"value": b""}]
+        file = self.folder / "records.jsonl"
+        file.write_text("\n".join(
+            json.dumps(each, default=lambda raw: base64.b64encode(raw).decode())
+            for each in records))
+        scenario = self.written(PRODUCER + """
+            binary_file = "records.jsonl"
+            [[consumer]]
+            topics = ["orders"]
+            [phases]
+            warm_up = "0s"
+            faults = "15ms"
+            [app]
+            until = "exit"
+            """)
+        server = self.serve(scenario, "--strict", "--", DEBIAN_PYTHON, "-c", READ_BYTES, 3)
+        verdict = server.verdict()
+        sends = [["assize-send", f"producer-1/{n}".encode().hex()] for n in range(3)]
+        self.assertEqual(json.loads((server.run / "app/seen.json").read_text()), [
+            ["c800", bytes(range(256)).hex(), [["a", "00ff"], sends[0]]],
+            ["c900", None, [sends[1]]], [None, "", [sends[2]]]])
+        self.assertEqual(violated(verdict), set())
+        file.unlink()
         self.assert_replays(server, verdict)
 
     def test_the_checkers_find_the_same_harm_among_equal_records(self):
@@ -120,6 +157,7 @@ class Feed(ServeTest):
                 ('file = "absent.txt"', f"6:8: cannot read {self.folder}/absent.txt"),
                 ('file = "/dev/zero"', "/dev/zero: expected a regular file"),
                 ('file = "latin.txt"', "latin.txt:3: expected a line of at most 16 KiB in UTF-8"),
+                ('file = "latin.txt"', "binary records need the key 'binary_file'"),
                 ('file = "long.txt"', "long.txt:1: expected a line"),
                 ('file = "empty.txt"', "empty.txt is empty")):
             with self.subTest(lines):

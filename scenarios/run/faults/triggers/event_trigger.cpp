@@ -68,6 +68,7 @@ bool PatternWatch::follows_request(const sim::Event& event) {
 }
 
 bool PatternWatch::matches(const sim::Event& event) const {
+    if (!pattern_.service.empty()) return is_service_message(event) && is_by(event);
     if (pattern_.concerns_app()) {
         const auto* message = event.as<model::AppMessage>();
         if (!message) return false;
@@ -78,11 +79,23 @@ bool PatternWatch::matches(const sim::Event& event) const {
            is_by(event);
 }
 
+bool PatternWatch::is_service_message(const sim::Event& event) const {
+    const auto* message = event.as<model::ServiceMessage>();
+    if (!message ||
+        message->service != find_service(world_.plan().app, pattern_.service)->process())
+        return false;
+    const bool is_request = message->side == model::MessageSide::kRequest;
+    return (pattern_.request.empty() && pattern_.response.empty()) ||
+           is_wanted_command(is_request ? pattern_.request : pattern_.response, message->command);
+}
+
 bool PatternWatch::is_by(const sim::Event& event) const {
-    if (!pattern_.by) return true;
+    if (!pattern_.by && !pattern_.concerns_app()) return true;
     if (!event.emitter) return false;
+    const std::string_view who = client_of(event, world_.simulation().trace());
+    // Services send requests too, but these match only if the pattern names the service.
+    if (!pattern_.by) return is_name_of_copy(who);
     const auto names = resolve(world_, *pattern_.by);
-    const std::string_view who = world_.simulation().trace().name(event.emitter->process);
     return names && std::ranges::find(*names, who) != names->end();
 }
 
@@ -104,10 +117,19 @@ bool PatternWatch::has_fields(const sim::Event& event) const {
     return reader.count() == pattern_.fields.size();
 }
 
+std::string_view client_of(const sim::Event& event, const sim::Trace& trace) {
+    const auto* message = event.as<model::ServiceMessage>();
+    return message ? message->client : trace.name(event.emitter->process);
+}
+
 std::string to_words(const EventPattern& pattern) {
     std::string words = pattern.event;
     if (!pattern.request.empty()) words = pattern.request + " request";
     if (!pattern.response.empty()) words = pattern.response + " response";
+    if (words.starts_with("any ")) words.erase(0, 4);
+    if (!pattern.service.empty())
+        words +=
+            fmt::format("{} of the service {}", words.empty() ? "message" : "", pattern.service);
     if (!pattern.after.empty()) words += " after " + pattern.after;
     if (pattern.partition) words += " of " + *pattern.partition;
     if (pattern.offset) words += fmt::format("@{}", *pattern.offset);

@@ -26,6 +26,7 @@ public:
 private:
     bool matches(const sim::Event& event) const;
     bool follows_request(const sim::Event& event);
+    bool is_service_message(const sim::Event& event) const;
     bool is_by(const sim::Event& event) const;
     bool has_subject(const sim::Event& event) const;
     bool has_fields(const sim::Event& event) const;
@@ -38,6 +39,11 @@ private:
     /// messages matches.
     std::set<std::pair<sim::ProcessId, sim::IncarnationId>> prepared_;
 };
+
+/// Returns the process that has emitted the event. For the response of a service, returns the
+/// process that gets the response.
+/// Requires: The event has an emitter.
+std::string_view client_of(const sim::Event& event, const sim::Trace& trace);
 
 /// Describes a pattern, for example "batch_appended of orders-0@12 by broker-1".
 std::string to_words(const EventPattern& pattern);

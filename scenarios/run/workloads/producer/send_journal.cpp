@@ -1,4 +1,5 @@
 #include "scenarios/run/workloads/producer/send_journal.h"
+#include "scenarios/run/workloads/record_events.h"
 #include "sim/simulation.h"
 
 #include <fmt/format.h>
@@ -43,6 +44,12 @@ void add_content(const TemplatedRecord& from, std::string_view identity,
     for (const auto& [name, text] : from.content.headers) {
         record.headers.push_back({name, Bytes::copy_of(from.expand(text))});
     }
+    if (const BinaryRecord* binary = from.binary()) {
+        if (binary->value) record.value = Bytes::copy_of(*binary->value);
+        for (const auto& [name, bytes] : binary->headers) {
+            record.headers.push_back({name, Bytes::copy_of(bytes)});
+        }
+    }
     record.headers.push_back({std::string(kSendHeader), Bytes::copy_of(identity)});
 }
 
@@ -60,6 +67,10 @@ JournalSend send_of(const ProducerPlan& plan, const SendPlan& send, std::size_t 
     if (plan.content) {
         made.templated.emplace(TemplatedRecord{*plan.content, plan.name, record});
         if (plan.content->key) made.key = made.templated->expand(*plan.content->key);
+        if (const BinaryRecord* binary = made.templated->binary()) {
+            made.key = binary->key;
+            if (!binary->value) made.value_bytes = kTombstone;
+        }
     }
     return made;
 }
@@ -111,7 +122,7 @@ void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const Journa
     incarnation.emit(SendInvoked{.send = send.number,
                                  .topic = send.topic,
                                  .partition = send.partition,
-                                 .key = send.key,
+                                 .key = send.key ? key_in_events(*send.key) : send.key,
                                  .value = value,
                                  .acks = static_cast<std::int8_t>(acks_),
                                  .repeats = send.repeats,

@@ -142,6 +142,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     if (part.sessions) {
         SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
         add_counts(sessions.fired, part.sessions->fired);
+        sessions.is_app_unchecked |= part.sessions->is_app_unchecked;
         sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
         sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
     }

@@ -109,6 +109,7 @@ struct SessionCounts {
     std::map<std::string, std::int64_t> fired = {};
     std::set<std::string> unchecked = {};  // Sentences that say what was not checked.
     std::set<std::string> notes = {};
+    bool is_app_unchecked = false;  // See Verdict::is_app_unchecked.
 };
 
 /// The result of a hunt, which may still be in progress.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "model/config/words.h"
+#include "model/events/names.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/faults/api_errors.h"
 #include "scenarios/plan/quantity_text.h"
@@ -136,17 +137,6 @@ constexpr sim::Duration kShortestFault = sim::Duration::seconds(kFaultSeconds.fr
 template <class T>
 const T& drawn_from(const std::vector<T>& all, sim::Random& random) {
     return all[random.below(all.size())];
-}
-
-/// Returns an index, with a probability that is proportional to its weight. Returns the number of
-/// weights if they are all 0.
-std::size_t drawn_by_weight(const std::vector<std::uint64_t>& weights, sim::Random& random) {
-    const auto sum = std::accumulate(weights.begin(), weights.end(), std::uint64_t{0});
-    std::size_t index = 0;
-    for (auto rest = random.below(std::max<std::uint64_t>(sum, 1));
-         index < weights.size() && rest >= weights[index];)
-        rest -= weights[index++];
-    return index;
 }
 
 /// Returns false if Kafka does not return this error to a client such as the observed one.
@@ -284,6 +274,17 @@ EventPattern start_of_chain(const std::string& api, const checkers::ClientsSumma
     return when;
 }
 
+}  // namespace
+
+std::size_t drawn_by_weight(const std::vector<std::uint64_t>& weights, sim::Random& random) {
+    const auto sum = std::accumulate(weights.begin(), weights.end(), std::uint64_t{0});
+    std::size_t index = 0;
+    for (auto rest = random.below(std::max<std::uint64_t>(sum, 1));
+         index < weights.size() && rest >= weights[index];)
+        rest -= weights[index++];
+    return index;
+}
+
 void extend_faults_phase(Plan& plan) {
     const sim::Duration phase = std::exchange(plan.phases.faults, sim::Duration::seconds(3'600));
     std::erase_if(plan.faults, [&](const FaultPlan& own) {
@@ -297,8 +298,6 @@ void extend_faults_phase(Plan& plan) {
         own.lasts = std::min(own.lasts.value_or(rest), rest);
     }
 }
-
-}  // namespace
 
 sim::Duration beyond_timeout(sim::Duration timeout) {
     return sim::Duration::seconds((timeout * 5 / 4) / sim::Duration::seconds(1) + 2);
@@ -471,11 +470,17 @@ void remove_from_chain(Plan& plan, std::size_t index) {
 }
 
 bool allows_broker_faults(const Plan& plan) {
-    return std::ranges::all_of(plan.faults, [](FaultPlan own) {
+    const auto is_no_node = [&](const Target& target) {
+        return concerns_copy(target) || find_service(plan.app, target);
+    };
+    return std::ranges::all_of(plan.faults, [&](FaultPlan own) {
+        if (const auto* message = std::get_if<fault::Message>(&own.action);
+            message && message->service)
+            return true;
         const FaultReferences named = references_of(own.action);
-        if (!named.targets.empty()) return concerns_copy(*named.targets.front());
-        return std::ranges::any_of(named.sides(), [](const std::vector<Target>* side) {
-            return !side->empty() && std::ranges::all_of(*side, concerns_copy);
+        if (!named.targets.empty()) return is_no_node(*named.targets.front());
+        return std::ranges::any_of(named.sides(), [&](const std::vector<Target>* side) {
+            return !side->empty() && std::ranges::all_of(*side, is_no_node);
         });
     });
 }
@@ -487,15 +492,25 @@ bool may_stop_application(const FaultPlan& fault) {
 
 std::string kind_in_words(FaultAction action) {
     if (const auto* message = std::get_if<fault::Message>(&action)) {
-        return fmt::format("{} of a {}",
+        return fmt::format("{} of a {}{}",
                            fault::Message::kFates[static_cast<std::size_t>(message->fate)],
+                           message->service ? "service's " : "",
                            fault::Message::kSides[static_cast<std::size_t>(message->side)]);
     }
     const auto* cut = std::get_if<fault::Cut>(&action);
     const auto targets = references_of(action).targets;
     if (!cut && targets.empty()) return std::string(name_of(action));
-    const bool is_copy = concerns_copy(cut ? cut->from.front() : *targets.front());
-    return fmt::format("{} of a {}", name_of(action), is_copy ? "copy" : "node");
+    const Target& target = cut ? cut->from.front() : *targets.front();
+    // Nodes are selected by their roles, or have names such as "broker-1".
+    const auto parsed = format::parse_target(target);
+    const model::ProcessRole role = model::role_of_process(target);
+    const bool is_service = role == model::ProcessRole::kService ||
+                            (parsed && parsed->kind == format::TargetText::Kind::kName &&
+                             role == model::ProcessRole::kOther);
+    return fmt::format("{} of a {}", name_of(action),
+                       concerns_copy(target) ? "copy"
+                       : is_service          ? "service"
+                                             : "node");
 }
 
 }  // namespace assize::scenarios

@@ -6,10 +6,12 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "checkers/verdict.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/search/hunt/app/observed_requests.h"
+#include "sim/random.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
@@ -52,6 +54,7 @@ public:
     /// session, but the plan's own faults end at their original times.
     /// Requires: the plan has `app`.
     Plan with_faults(Plan plan, sim::Duration time);
+    sim::Duration longest() const { return aims_.longest; }
     /// Takes note of how the application reacted in a session that had this plan.
     void learn(const Plan& plan, const std::map<std::size_t, FaultReaction>& reactions);
 
@@ -77,6 +80,13 @@ private:
     std::map<std::string, std::uint64_t> tried_;
     std::map<std::string, Reactions> reactions_;
 };
+
+/// Makes the faults phase last until the end of the session. The plan's own faults keep their ends.
+void extend_faults_phase(Plan& plan);
+
+/// Returns an index, with a probability that is proportional to its weight. Returns the number of
+/// weights if they are all 0.
+std::size_t drawn_by_weight(const std::vector<std::uint64_t>& weights, sim::Random& random);
 
 /// Returns true if a broker fault can be added. Returns false if the plan's own faults can affect
 /// nodes, because an additional fault could then be more than Kafka tolerates.

@@ -16,8 +16,10 @@
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/hunt/app/aimed_faults.h"
+#include "scenarios/search/hunt/app/service_faults.h"
 #include "scenarios/search/hunt/app/shrink_by_sessions.h"
 #include "scenarios/search/hunt/findings.h"
+#include "scenarios/serve/app/references.h"
 #include "sim/native/os/cores.h"
 
 namespace assize::scenarios {
@@ -52,6 +54,7 @@ private:
     void note_lengths(const Plan& plan, const FaultAims& aims);
     void search();
     bool start_next();
+    Plan plan_for(std::uint64_t job, sim::Duration time);
     bool has_enough_kinds() const;
     void add(const std::shared_ptr<HuntedSession>& session);
     void describe(std::size_t kind, const TriedPlan& tried);
@@ -75,7 +78,10 @@ private:
     const os::Stopwatch stopwatch_;
     SessionPool pool_{options_.sessions};
     Findings findings_{hunt_};
+    const Plan first_plan_ = hunt_.source.plan(jobs_.seed_of_run(0));
+    std::string references_;  // The results of first_plan_ without faults, if it has any.
     std::optional<FaultSearch> faults_;
+    std::vector<ServiceRequests> service_requests_;
     std::int64_t first_ns_ = 0;  // The duration of the first session.
     std::uint64_t next_ = 0;
     /// The number of seeds that the hunt has covered so far. It is counted from the first seed to
@@ -124,7 +130,11 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
 }
 
 std::optional<NoHunt> ApplicationHunt::learn() {
-    start(jobs_.first_new_job(), options_.hunt.source.plan(jobs_.seed_of_run(0)));
+    if (!first_plan_.app->results.empty()) {
+        references_ = serve::run_references(first_plan_, options_.clock_options,
+                                            options_.sessions.command, is_exact_);
+    }
+    start(jobs_.first_new_job(), first_plan_);
     const auto first = pool_.take([this] { return has_to_stop(); }).value_or(nullptr);
     if (result().interrupted) return std::nullopt;
     if (!result().errors.empty()) return NoHunt{result().errors.front(), kCannotWriteStatus};
@@ -162,6 +172,8 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ * speed_ / kBudgetsForFault),
                          stated_timeouts(first->run)};
     faults_.emplace(aims);
+    service_requests_ = requests_to_services(first->run);
+    result().sessions->is_app_unchecked = first->summary->verdict.is_app_unchecked;
     result().sessions->unchecked = unchecked_in(*first);
     note_lengths(first->plan, aims);
     if (!allows_broker_faults(first->plan)) {
@@ -228,11 +240,17 @@ bool ApplicationHunt::start_next() {
     // Long faults are tried only early, because shrinking has to repeat them.
     const auto time = sim::Duration::nanoseconds(
         std::min((left_ns() - reserve) / 5 * 3, budget_seconds_ * kSecondInNs / 3));
-    start(job,
-          jobs_.is_replay(job)
-              ? hunt_.corpus[job].plan
-              : faults_->with_faults(options_.hunt.source.plan(jobs_.seed(job)), time * speed_));
+    start(job, jobs_.is_replay(job) ? hunt_.corpus[job].plan : plan_for(job, time * speed_));
     return true;
+}
+
+Plan ApplicationHunt::plan_for(std::uint64_t job, sim::Duration time) {
+    Plan plan = options_.hunt.source.plan(jobs_.seed(job));
+    // Results can be compared only if the input is the same.
+    if (!references_.empty()) plan.producers = first_plan_.producers;
+    if (plan.app->services.empty() || jobs_.run(job) % 2 == 1)
+        return faults_->with_faults(plan, time);
+    return with_service_faults(plan, service_requests_, std::min(time, faults_->longest()));
 }
 
 bool ApplicationHunt::has_enough_kinds() const {
@@ -378,10 +396,16 @@ void ApplicationHunt::start(std::uint64_t job, Plan plan) {
     // Set a time limit, because an application can make progress forever, for example by sending
     // the same records again and again.
     sim::Duration waits = (plan.app->timeout + plan.phases.healing.within) * 2;
+    for (const DeliveryPlan& each : plan.app->deliveries)
+        waits += each.within.value_or(sim::Duration::zero());
     for (const FaultPlan& each : plan.faults) waits += each.lasts.value_or(sim::Duration::zero());
     const std::int64_t limit_ns =
         first_ns_ == 0 ? budget_seconds_ * kSecondInNs : first_ns_ * 4 + waits.nanoseconds();
-    const auto started = pool_.start(job, std::move(plan), std::min(limit_ns, left_ns()));
+    // A plan of the corpus may have another input.
+    const bool is_comparable =
+        plan.producers == first_plan_.producers && plan.app == first_plan_.app;
+    const auto started = pool_.start(job, std::move(plan), std::min(limit_ns, left_ns()),
+                                     is_comparable ? references_ : "");
     if (!started) result().errors.push_back(started.error());
 }
 

@@ -19,6 +19,8 @@ struct AppHuntOptions {
     /// The rest of the command line after "assize serve PLAN", such as " --strict -- python3
     /// app.py".
     std::string serve_rest;
+    std::vector<std::string> clock_options =
+        {};  // The part of `sessions.serve` that sets the clock.
 };
 
 /// The reason why the hunt cannot start. The hunt finds such a problem in its first session, which

@@ -11,8 +11,10 @@
 #include "model/wire/messages/produce.h"
 #include "reports/trace/trace_reader.h"
 #include "scenarios/kafka/traffic/frames.h"
+#include "scenarios/plan/app_plan.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/serve/gateway/session_inputs.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios {
 
@@ -38,6 +40,23 @@ std::set<sim::Duration> stated_timeouts(const std::filesystem::path& run) {
         if (init && init->transactional_id) add(init->transaction_timeout_ms);
     }
     return timeouts;
+}
+
+std::vector<ServiceRequests> requests_to_services(const std::filesystem::path& run) {
+    std::map<std::pair<std::string, std::string>, std::uint64_t> counts;
+    auto trace = reports::TraceFrames::open(run / kTraceFile);
+    for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
+        const auto log = trace->read(frame, {});
+        for (std::size_t i = 0; log && i < log->size(); ++i) {
+            if (!log->is<model::ServiceMessage>(i) || !is_name_of_copy(log->process_of(i)))
+                continue;
+            ++counts[{std::string(log->text(i, &model::ServiceMessage::service).value_or("")),
+                      std::string(log->text(i, &model::ServiceMessage::command).value_or(""))}];
+        }
+    }
+    return sim::collect<ServiceRequests>(counts, [](const auto& each) {
+        return ServiceRequests{each.first.first, each.first.second, each.second};
+    });
 }
 
 std::map<std::size_t, FaultReaction> reactions_to_faults(const std::filesystem::path& run) {

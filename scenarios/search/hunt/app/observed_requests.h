@@ -18,6 +18,14 @@ namespace assize::scenarios {
 /// writes, group sessions, rebalances and transactions.
 std::set<sim::Duration> stated_timeouts(const std::filesystem::path& run);
 
+/// The requests with one command that the copies of the application sent to a service.
+struct ServiceRequests {
+    std::string service;  // The name of its process.
+    std::string command;
+    std::uint64_t times = 0;
+};
+std::vector<ServiceRequests> requests_to_services(const std::filesystem::path& run);
+
 /// The reaction of the application between the start of a fault and the start of the next fault.
 /// After a message fault, only the copy whose message started the fault is considered.
 struct FaultReaction {

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
-#include <fstream>
 #include <utility>
 
 #include "checkers/caveat_list.h"
@@ -82,14 +82,7 @@ HuntedSession::~HuntedSession() {
 }
 
 std::string HuntedSession::end_of_output() const {
-    constexpr std::streamoff kBytes = 1'500;
-    std::ifstream file(run / kSessionOutput, std::ios::ate);
-    const std::streamoff size = file.tellg();
-    file.seekg(std::max<std::streamoff>(size - kBytes, 0));
-    std::string text;
-    if (size > kBytes) std::getline(file, text);  // Skip the first line, which may be incomplete.
-    std::getline(file, text, '\0');
-    return text;
+    return os::end_of_file(run / kSessionOutput);
 }
 
 SessionPool::SessionPool(Options options) : options_(std::move(options)) {
@@ -110,7 +103,8 @@ bool SessionPool::has_room() const {
 }
 
 sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
-                                                  std::int64_t limit_ns) {
+                                                  std::int64_t limit_ns,
+                                                  const std::string& references) {
     const auto session = std::make_shared<HuntedSession>();
     session->job = job;
     session->plan = std::move(plan);
@@ -121,13 +115,22 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     TRY(os::write_whole_file(file, to_toml(session->plan)));
 
     std::vector<std::string> words = options_.serve;
+    if (!references.empty()) {
+        TRY(os::write_whole_file(session->out / "references.json", references));
+        words.push_back("--references=" + (session->out / "references.json").string());
+    }
     words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
     words.insert(words.end(), options_.command.begin(), options_.command.end());
     os::ChildOptions child{.file = (session->out / kSessionOutput).string()};
     // Put temporary files into the session's folder, because a killed session cannot remove the
     // keys or the socket files that it generated.
-    if (options_.has_virtual_time ||
-        is_secure(completed(session->plan.security, session->plan.cluster))) {
+    if (!options_.has_virtual_time && !session->plan.app->services.empty()) {
+        // A database may run as another user, who must be able to reach its folder.
+        session->temporary = TRY(os::make_private_folder());
+        chmod(session->temporary->c_str(), 0711);
+        child.environment["TMPDIR"] = *session->temporary;
+    } else if (options_.has_virtual_time ||
+               is_secure(completed(session->plan.security, session->plan.cluster))) {
         child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
     }
     if (const auto started = children_.start(started_, words, child, limit_ns + kNsForVerdict);
@@ -151,6 +154,7 @@ std::optional<std::shared_ptr<HuntedSession>> SessionPool::take(
     const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
     session->exit_status = ended->exit_status;
     session->wall_ns = ended->wall_ns;
+    session->temporary.reset();
     read_results(*session);
     if (session->summary && session->summary->completed) session->was_cut_off = false;
 

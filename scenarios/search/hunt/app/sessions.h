@@ -13,6 +13,7 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/search/batch/attempt.h"
 #include "scenarios/search/batch/child_pool.h"
+#include "sim/native/os/private_folder.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -43,6 +44,7 @@ struct HuntedSession {
     /// The real time after which the session is asked to stop and to judge what has happened.
     std::int64_t limit_ns = 0;
     os::Stopwatch clock;
+    os::PrivateFolder temporary;  // The session's TMPDIR, if it needs one outside `out`.
     bool was_cut_off = false;
     bool is_kept = false;
 };
@@ -68,9 +70,11 @@ public:
     /// idle. It is estimated from the sessions that have ended.
     std::int64_t pace_ns() const { return pace_ns_; }
     int running() const { return static_cast<int>(running_.size()); }
-    /// Starts a session that is cut off after `limit_ns`.
+    /// Starts a session that is cut off after `limit_ns`. `references` is the result of
+    /// run_references() for the plan's input. If it is empty, the session finds them itself.
     /// Fails: a file cannot be written, or Assize cannot be started.
-    sim::Result<void, std::string> start(std::uint64_t job, Plan plan, std::int64_t limit_ns);
+    sim::Result<void, std::string> start(std::uint64_t job, Plan plan, std::int64_t limit_ns,
+                                         const std::string& references = "");
     /// Waits until a session has ended. See ChildPool::take().
     std::optional<std::shared_ptr<HuntedSession>> take(const std::function<bool()>& interrupted);
     /// Kills the sessions whose jobs are at least `first_job`.

@@ -1,0 +1,59 @@
+#include "scenarios/plan/app_plan.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "sim/containers.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+char upper_case_of(char letter) {
+    return static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+}
+
+void add_command(std::vector<std::string>& all, const std::optional<std::string>& command) {
+    if (command && !sim::contains(all, *command)) all.push_back(*command);
+}
+
+}  // namespace
+
+std::vector<std::string> listings_of(const AppPlan& app) {
+    std::vector<std::string> all;
+    for (const DeliveryPlan& each : app.deliveries) {
+        add_command(all, each.from_command);
+        add_command(all, each.to_command);
+    }
+    for (const ResultPlan& each : app.results) add_command(all, each.command);
+    return all;
+}
+
+std::vector<std::string> commands_of(const AppPlan& app) {
+    std::vector<std::string> all;
+    for (const ServicePlan& each : app.services) add_command(all, each.command);
+    add_command(all, app.setup);
+    add_command(all, app.load);
+    for (const std::string& each : listings_of(app)) add_command(all, each);
+    add_command(all, app.check);
+    return all;
+}
+
+const ServicePlan* find_service(const std::optional<AppPlan>& app, std::string_view name) {
+    if (!app) return nullptr;
+    return sim::find_where(app->services, [&](const ServicePlan& each) {
+        return each.name == name || each.process() == name;
+    });
+}
+
+std::string variable_of(const ServicePlan& service, std::string_view subject) {
+    std::string name = service.name + "_" + std::string(subject);
+    for (char& each : name) each = each == '-' ? '_' : upper_case_of(each);
+    return name;
+}
+
+bool is_wanted_command(std::string_view wanted, std::string_view command) {
+    return wanted == kAnyCommand || std::ranges::equal(wanted, command, {}, upper_case_of);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,227 @@
+#include "scenarios/serve/app/app_stages.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+#include <utility>
+
+#include "scenarios/plan/quantity_text.h"
+#include "sim/native/os/input_file.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// Returns the line of a log that most probably says why a command has failed. It is the first one
+/// that mentions an error, or else the last one.
+std::string reason_in_log(const std::filesystem::path& log) {
+    constexpr std::size_t kMaxColumns = 200;
+    const CommandOutcome printed{.role = {}, .output = os::end_of_file(log)};
+    const std::vector<std::string_view> lines = printed.lines();
+    if (lines.empty()) return "";
+    const auto* error =
+        sim::find_where(lines, [](std::string_view each) { return each.starts_with("ERROR"); });
+    std::string line((error ? *error : lines.back()).substr(0, kMaxColumns));
+    std::ranges::replace_if(line, [](char each) { return each < ' ' || each > '~'; }, '?');
+    return line;
+}
+
+}  // namespace
+
+AppStages::AppStages(const AppPlan& plan, CommandRunner& runner, Programs& programs,
+                     AppProcesses& processes)
+    : plan_(plan), runner_(runner), programs_(programs), processes_(processes) {
+    for (std::size_t i = 0; i < plan.services.size(); ++i) {
+        const auto number = static_cast<std::uint8_t>(kFirstService + i);
+        services_[number] = {};
+        processes_.hold(number);
+    }
+    for (std::uint8_t copy = 1; copy <= plan.copies; ++copy) processes_.hold(copy);
+    if (services_.empty() && !plan.setup) begin_test();
+}
+
+std::vector<Input> AppStages::advance(const Application& app, AppWatch& watch, bool is_in_hurry) {
+    if (app.end() && stage_ < Stage::kLastCommands) {
+        kill_tasks();
+        is_in_hurry = is_in_hurry || stage_ < Stage::kTest;
+        stage_ = Stage::kLastCommands;
+    }
+    if (stage_ == Stage::kOver) return {};
+    const std::optional<Input> failure = watch_services(app);
+    if (stage_ == Stage::kLastCommands) {
+        std::vector<Input> inputs;
+        if (!is_in_hurry) inputs = run_last_commands(app);
+        if (!is_in_hurry && stage_ != Stage::kOver) return inputs;
+        kill_tasks();
+        stage_ = Stage::kOver;
+        if (!services_.empty()) inputs.push_back({Input::Kind::kStopServices});
+        return inputs;
+    }
+    if (failure) return {*failure};
+    if (stage_ == Stage::kServices) start_services();
+    if (stage_ == Stage::kSetup) {
+        if (const auto failed = run_setup()) return {*failed};
+    }
+    return stage_ == Stage::kTest ? run_test(watch) : std::vector<Input>();
+}
+
+bool AppStages::is_over(const Application& app) const {
+    return stage_ == Stage::kOver && std::ranges::none_of(app.services(), &AppCopy::runs);
+}
+
+// --- Services.
+
+void AppStages::close_ports(const Application& app) {
+    for (const AppCopy& service : app.services()) {
+        if (processes_.running(service.number) != services_.at(service.number).incarnation)
+            programs_.relay().set_open(service.number - kFirstService, false);
+    }
+}
+
+std::optional<Input> AppStages::watch_services(const Application& app) {
+    std::optional<Input> failure;
+    for (const AppCopy& service : app.services()) {
+        Readiness& state = services_.at(service.number);
+        const auto running = processes_.running(service.number);
+        if (running != state.incarnation) state = {running, runner_.elapsed()};
+        if (running && !state.is_ready) state.is_ready = programs_.is_ready(service.number);
+        programs_.relay().set_open(service.number - kFirstService, state.is_ready);
+        if (running && service.process->paused()) state.since = runner_.elapsed();
+        if (!running || state.is_ready || app.end() ||
+            runner_.elapsed() - state.since <= plan_.timeout)
+            continue;
+        processes_.fail({static_cast<int>(ExitCode::kUnavailable),
+                         fmt::format("{} was not ready after {}, which is the timeout of [app]",
+                                     programs_.name_of(service.number), to_words(plan_.timeout))},
+                        programs_.log_of(service.number));
+        failure = Application::input_of({model::AppEnd::kFailed, false});
+    }
+    return failure;
+}
+
+bool AppStages::are_services_ready() const {
+    return std::ranges::all_of(services_, [](const auto& each) { return each.second.is_ready; });
+}
+
+void AppStages::start_services() {
+    for (const auto& [number, state] : services_) {
+        processes_.release(number);
+        if (!state.is_ready) return;
+    }
+    stage_ = Stage::kSetup;
+}
+
+// --- The stages of the application.
+
+std::optional<Input> AppStages::run_setup() {
+    if (plan_.setup) {
+        const auto ended = run_task(kSetupTask, *plan_.setup, {});
+        if (!ended) return std::nullopt;
+        if (ended->status != 0) {
+            processes_.fail(
+                {static_cast<int>(ExitCode::kNothingRan),
+                 ended->status ? fmt::format("the setup failed with exit code {}", *ended->status)
+                               : "the setup did not end within the timeout of [app]"},
+                programs_.log_of(kSetupTask));
+            return Application::input_of({model::AppEnd::kFailed, false});
+        }
+    }
+    begin_test();
+    return std::nullopt;
+}
+
+void AppStages::begin_test() {
+    for (std::uint8_t copy = 1; copy <= plan_.copies; ++copy) processes_.release(copy);
+    stage_ = Stage::kTest;
+}
+
+std::vector<Input> AppStages::run_test(AppWatch& watch) {
+    if (!has_load_ended_ && (tasks_.contains(kLoadTask) || programs_.is_app_ready())) {
+        const auto ended = run_task(kLoadTask, *plan_.load, model::AppCommand::kLoad);
+        has_load_ended_ = ended.has_value();
+        if (ended) return {ended->to_input()};
+    }
+    if (!listings_.empty() &&
+        (watch.wants_listings() || !listed_.empty() || tasks_.contains(kListingTask))) {
+        auto all = run_listings();
+        if (!all) return {};
+        watch.on_listed(std::move(*all));
+    }
+    const auto due = watch.look(are_services_ready());
+    return due ? std::vector{*due} : std::vector<Input>();
+}
+
+std::vector<Input> AppStages::run_last_commands(const Application& app) {
+    if (std::ranges::any_of(app.copies(), &AppCopy::runs)) return {};
+    if (!ended_at_) ended_at_ = runner_.elapsed();
+    // The end of the test has ended all faults, so a service may be starting again.
+    const bool has_begun = has_listed_at_end_ || !tasks_.empty() || !listed_.empty();
+    const bool may_recover = app.end()->reason != model::AppEnd::kFailed;
+    if (!has_begun && may_recover && !are_services_ready() &&
+        runner_.elapsed() - *ended_at_ <= plan_.timeout)
+        return {};
+    std::vector<Input> inputs;
+    if (!has_listed_at_end_) {
+        const auto all = run_listings();
+        has_listed_at_end_ = all.has_value();
+        if (!all) return {};
+        for (const std::string& each : listings_) inputs.push_back(all->at(each).to_input());
+    }
+    if (plan_.check && app.end()->is_complete) {
+        const auto ended = run_task(kCheckTask, *plan_.check, model::AppCommand::kCheck);
+        if (!ended) return inputs;
+        inputs.push_back(ended->to_input());
+    }
+    stage_ = Stage::kOver;
+    return inputs;
+}
+
+/// Runs the listings one after the other, and returns their outcomes after the last one.
+std::optional<Listings> AppStages::run_listings() {
+    while (listed_.size() < listings_.size()) {
+        const std::size_t next = listed_.size();
+        auto ended = run_task(kListingTask, listings_[next], model::AppCommand::kListing);
+        if (!ended) return std::nullopt;
+        ended->listing = static_cast<std::uint32_t>(next);
+        listed_.emplace(listings_[next], std::move(*ended));
+    }
+    return std::exchange(listed_, {});
+}
+
+// --- Tasks.
+
+std::optional<CommandOutcome> AppStages::run_task(std::uint8_t number, const std::string& command,
+                                                  model::AppCommand role) {
+    if (!tasks_.contains(number)) {
+        const ProgramSpec spec = programs_.prepare_task(number, command);
+        const auto started = runner_.start(number, spec);
+        tasks_.emplace(number, Task{runner_.elapsed(),
+                                    started ? std::nullopt : std::optional(started.error()), spec});
+    }
+    const Task& running = tasks_.at(number);
+    const std::optional<int> status = running.start_error ? 127 : runner_.exit_status(number);
+    // The load may run as long as the application makes progress.
+    if (!status && (number == kLoadTask || runner_.elapsed() - running.started_at <= plan_.timeout))
+        return std::nullopt;
+    const Task task = std::move(tasks_.extract(number).mapped());
+    CommandOutcome outcome{role};
+    if (!status) {
+        runner_.signal(number, SIGKILL);
+        return outcome;
+    }
+    outcome.status = static_cast<std::uint8_t>(*status);
+    if (*status != 0) outcome.message = task.start_error.value_or(reason_in_log(task.spec.log));
+    if (*status != 0 || task.spec.standard_output.empty()) return outcome;
+    const auto output = os::read_whole_file(task.spec.standard_output);
+    if (output) outcome.output = *output;
+    if (!output) outcome = {role, 0, 127, output.error()};
+    return outcome;
+}
+
+void AppStages::kill_tasks() {
+    for (const auto& [number, task] : std::exchange(tasks_, {})) runner_.signal(number, SIGKILL);
+    listed_.clear();
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,76 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/serve/app/app_processes.h"
+#include "scenarios/serve/app/app_watch.h"
+
+namespace assize::scenarios::serve {
+
+/// Takes the real programs of a session through their stages. The services start one after the
+/// other, and the setup runs. The application and the load then run until the test ends. At last
+/// the listings and the check run, and the services stop. Whatever matters for the verdict becomes
+/// an input, so a replay does not need this class.
+class AppStages {
+public:
+    /// Holds the programs that have to wait.
+    /// Requires: The arguments outlive this object, and `processes` has started nothing.
+    AppStages(const AppPlan& plan, CommandRunner& runner, Programs& programs,
+              AppProcesses& processes);
+
+    /// Does whatever is due, and returns the inputs. Call this method often. If `is_in_hurry` is
+    /// true, the last commands are left out.
+    std::vector<Input> advance(const Application& app, AppWatch& watch, bool is_in_hurry);
+    /// Lets the relay refuse the connections to the services that are down.
+    void close_ports(const Application& app);
+    /// Returns true once the last commands have run, and all services have ended.
+    bool is_over(const Application& app) const;
+
+private:
+    enum class Stage : std::uint8_t { kServices, kSetup, kTest, kLastCommands, kOver };
+    struct Task {
+        sim::Duration started_at;  // See CommandRunner::elapsed().
+        std::optional<std::string> start_error;
+        ProgramSpec spec;
+    };
+    /// The state of the latest real process of a service.
+    struct Readiness {
+        std::optional<sim::IncarnationId> incarnation = std::nullopt;
+        sim::Duration since = sim::Duration::zero();
+        bool is_ready = false;
+    };
+
+    /// Returns an input that ends the test if a service has not become ready in time.
+    std::optional<Input> watch_services(const Application& app);
+    bool are_services_ready() const;
+    void start_services();
+    std::optional<Input> run_setup();
+    void begin_test();
+    std::vector<Input> run_test(AppWatch& watch);
+    std::vector<Input> run_last_commands(const Application& app);
+    std::optional<Listings> run_listings();
+
+    /// Starts the task unless it runs. Returns its outcome once it has ended or was killed.
+    std::optional<CommandOutcome> run_task(std::uint8_t number, const std::string& command,
+                                           model::AppCommand role);
+    void kill_tasks();
+
+    const AppPlan& plan_;
+    const std::vector<std::string> listings_ = listings_of(plan_);
+    CommandRunner& runner_;
+    Programs& programs_;
+    AppProcesses& processes_;
+    Stage stage_ = Stage::kServices;
+    std::map<std::uint8_t, Readiness> services_;
+    std::map<std::uint8_t, Task> tasks_;  // The tasks that run.
+    Listings listed_;                     // The listings that have ended in the current round.
+    bool has_load_ended_ = !plan_.load;
+    std::optional<sim::Duration> ended_at_;  // The time at which the last copy had exited.
+    bool has_listed_at_end_ = false;
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,217 @@
+#include "scenarios/serve/app/programs.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <cstring>
+#include <utility>
+
+#include "scenarios/plan/permissions.h"
+#include "sim/native/supervisor/sandbox.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr const char* kLoopback = "127.0.0.1";
+
+LoadError unavailable(std::string why) {
+    return {ExitCode::kUnavailable, std::move(why)};
+}
+
+/// Returns the inherited variables that could lead a client of PostgreSQL to another server.
+std::vector<std::string> inherited_postgres_variables() {
+    std::vector<std::string> names;
+    for (char** each = environ; *each; ++each) {
+        const std::string name(*each, std::strcspn(*each, "="));
+        if (name.starts_with("PG")) names.push_back(name);
+    }
+    return names;
+}
+
+/// A scenario can come from anybody, so its commands must not be able to hide on a terminal.
+std::string with_visible_controls(std::string_view command) {
+    std::string text;
+    for (const char each : command) {
+        const auto code = static_cast<unsigned char>(each);
+        text += each == '\n'                 ? "\n    "
+                : code < ' ' || code == 0x7f ? fmt::format("\\x{:02x}", code)
+                                             : std::string(1, each);
+    }
+    return text;
+}
+
+}  // namespace
+
+sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app) {
+    if (!app) return {};
+    if (const auto commands = commands_of(*app); !commands.empty() && !permissions().commands) {
+        std::string why = "the scenario has these commands:\n";
+        for (const std::string& each : commands) why += "  " + with_visible_controls(each) + "\n";
+        return sim::Failure(
+            LoadError{ExitCode::kBadInput, why + "to run them, add --allow-commands"});
+    }
+    if (std::error_code ignored;
+        !app->folder.empty() && !std::filesystem::is_directory(app->folder, ignored)) {
+        return sim::Failure(
+            LoadError{ExitCode::kBadInput,
+                      fmt::format("app.folder: the commands run in {}, which is not a folder here",
+                                  app->folder)});
+    }
+    if (std::ranges::count(app->services, ServiceKind::kPostgres, &ServicePlan::kind) > 0)
+        TRY(find_postgres().map_error(unavailable));
+    return {};
+}
+
+bool has_fixed_port(const AppPlan& app) {
+    return app.ready || std::ranges::any_of(app.services, [](const ServicePlan& each) {
+               return each.ready.has_value();
+           });
+}
+
+sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const std::optional<AppPlan>& app,
+                                                                 std::vector<std::string> command,
+                                                                 os::PrivateFolder sockets) {
+    std::unique_ptr<Programs> made(new Programs);
+    made->app_ = app.value_or(AppPlan());
+    made->command_ = std::move(command);
+    made->sockets_ = std::move(sockets);
+    for (const ServicePlan& each : made->app_.services) TRY(made->add_service(each));
+    if (made->app_.ready && made->is_app_ready()) {
+        return sim::Failure(unavailable(
+            fmt::format("another program listens on port {}, which is the port of the application",
+                        made->app_.ready->port)));
+    }
+    return made;
+}
+
+std::string Programs::local(const char* address) const {
+    return sockets_ ? (*sockets_ / address).string() : address;
+}
+
+sim::Result<void, LoadError> Programs::add_service(const ServicePlan& plan) {
+    Service& service =
+        services_.emplace_back(Service{TRY(os::make_private_folder().map_error(unavailable))});
+    if (!plan.has_port()) return {};
+    std::uint16_t usual_port = 0;
+    if (plan.kind) {
+        const auto clock = sockets_ ? Postgres::Time::kVirtual : Postgres::Time::kReal;
+        service.postgres = TRY(Postgres::create(service.folder, clock).map_error(unavailable));
+        service.address = service.postgres->address();
+        service.port = usual_port = Postgres::kPort;
+        while (sockets_ && os::is_listened_on(local(kLoopback), usual_port)) ++usual_port;
+    } else {
+        service.address = sockets_ ? local(supervisor::kMovedAddress) : kLoopback;
+        service.port = usual_port = static_cast<std::uint16_t>(plan.ready->port);
+        // Otherwise the application and the faults would use a server that Assize has not started.
+        if (os::is_listened_on(local(kLoopback), service.port)) {
+            return sim::Failure(unavailable(
+                fmt::format("another program listens on port {}, which is the port of the service "
+                            "{}; stop that program, or choose another port",
+                            service.port, plan.name)));
+        }
+    }
+    auto port = TRY(os::ListeningPort::open(local(kLoopback), sockets_ ? usual_port : 0)
+                        .map_error(unavailable));
+    publish(plan, service, port.port());
+    relay_.add(static_cast<std::uint8_t>(services_.size() - 1),
+               {std::move(port), service.address, service.port,
+                plan.kind ? ServiceProtocol::kPostgres : ServiceProtocol::kUnknown});
+    return {};
+}
+
+/// Tells all programs the port at which the relay offers a service.
+void Programs::publish(const ServicePlan& plan, const Service& service, std::uint16_t port) {
+    auto& variables = shared_.environment;
+    variables[variable_of(plan, "HOST")] = kLoopback;
+    variables[variable_of(plan, "PORT")] = std::to_string(port);
+    if (!service.postgres) return;
+    const std::string url = fmt::format("postgresql://postgres@{}:{}/postgres", kLoopback, port);
+    variables[variable_of(plan, "URL")] = url;
+    // The usual variables stay with the first database.
+    variables.insert({{"PGHOST", kLoopback},
+                      {"PGPORT", std::to_string(port)},
+                      {"PGUSER", "postgres"},
+                      {"PGDATABASE", "postgres"},
+                      {"DATABASE_URL", url},
+                      {"PSQLRC", "/dev/null"}});
+    shared_.hidden_variables = inherited_postgres_variables();
+    std::erase_if(shared_.hidden_variables,
+                  [&](const auto& each) { return variables.contains(each); });
+}
+
+std::string Programs::name_of(std::uint8_t program) const {
+    constexpr std::array kTaskNames{"setup", "load", "listing", "check"};
+    if (is_task(program)) return kTaskNames.at(program - kSetupTask);
+    return is_service(program) ? app_.services.at(program - kFirstService).process()
+                               : name_of_copy(program);
+}
+
+std::filesystem::path Programs::log_of(std::uint8_t program) const {
+    return logs_ / (name_of(program) + ".log");
+}
+
+ProgramSpec Programs::in_shell(std::uint8_t program, const std::string& command) const {
+    std::error_code ignored;
+    std::filesystem::create_directory(logs_, ignored);
+    ProgramSpec spec = shared_;
+    spec.name = name_of(program);
+    spec.words = {"/bin/sh", "-c", command};
+    spec.working_folder = app_.folder;
+    spec.log = log_of(program);
+    return spec;
+}
+
+ProgramSpec Programs::prepare_start(std::uint8_t program) {
+    if (!is_service(program)) {
+        ProgramSpec spec = shared_;
+        spec.name = name_of(program);
+        spec.words = command_;
+        spec.environment["ASSIZE_COPY"] = std::to_string(program);
+        return spec;
+    }
+    const ServicePlan& plan = app_.services.at(program - kFirstService);
+    const Service& service = services_.at(program - kFirstService);
+    ProgramSpec spec = in_shell(program, plan.command.value_or(""));
+    spec.own_folder = *service.folder;
+    if (service.postgres) {
+        service.postgres->prepare_start(spec);
+    } else if (plan.ready) {
+        // The service may use the variable to choose its port, so it must not get the relay's.
+        spec.environment[variable_of(plan, "PORT")] = std::to_string(service.port);
+        spec.moved_port = service.port;
+    }
+    return spec;
+}
+
+ProgramSpec Programs::prepare_task(std::uint8_t task, const std::string& command) {
+    ProgramSpec spec = in_shell(task, command);
+    std::error_code ignored;
+    std::filesystem::remove(spec.log, ignored);
+    if (task == kListingTask) spec.standard_output = logs_ / "listing.txt";
+    // On Debian, the psql in PATH is a script that needs several times as long as psql itself.
+    const Service* database =
+        sim::find_where(services_, [](const Service& each) { return each.postgres != nullptr; });
+    if (const char* path = std::getenv("PATH"); path && database)
+        spec.environment["PATH"] =
+            fmt::format("{}:{}", database->postgres->programs().string(), path);
+    return spec;
+}
+
+bool Programs::is_ready(std::uint8_t service) {
+    const Service& own = services_.at(service - kFirstService);
+    if (own.postgres) return own.postgres->is_ready();
+    return own.port == 0 || os::is_listened_on(own.address, own.port);
+}
+
+bool Programs::is_app_ready() const {
+    if (!app_.ready) return true;
+    const auto port = static_cast<std::uint16_t>(app_.ready->port);
+    return os::is_listened_on(local(kLoopback), port) ||
+           (sockets_ && os::is_listened_on(local("0.0.0.0"), port));
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,79 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/launch/load_plan.h"
+#include "scenarios/plan/app_plan.h"
+#include "scenarios/serve/app/command_runner.h"
+#include "scenarios/serve/app/postgres.h"
+#include "scenarios/serve/sockets/service_relay.h"
+#include "sim/native/os/private_folder.h"
+
+namespace assize::scenarios::serve {
+
+/// Checks that the commands of a scenario may run, and that its services are installed.
+/// Fails: --allow-commands is missing. The message lists the commands. Or see find_postgres().
+sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app);
+
+/// Returns true if two sessions in real time would need the same port.
+bool has_fixed_port(const AppPlan& app);
+
+/// Describes the real programs of a session, and owns the folders and the relay of its services.
+/// The programs have the numbers of Input::copy. This class starts none of them.
+class Programs {
+public:
+    /// `sockets` is the result of prepare_virtual_time(), or null in real time.
+    /// Fails: A folder or a port cannot be made, or another program uses the port of a service.
+    static sim::Result<std::unique_ptr<Programs>, LoadError> make(const std::optional<AppPlan>& app,
+                                                                  std::vector<std::string> command,
+                                                                  os::PrivateFolder sockets);
+
+    const AppPlan& plan() const { return app_; }
+    /// Sets the folder in which the services and the tasks get their logs.
+    void log_in(std::filesystem::path folder) { logs_ = std::move(folder); }
+    std::filesystem::path log_of(std::uint8_t program) const;
+    /// Returns a name such as "app-1", "service-db" or "setup".
+    std::string name_of(std::uint8_t program) const;
+    /// Returns the first word of the user's command.
+    const std::string& program() const { return command_.front(); }
+
+    /// Removes what an earlier start of a copy or a service has left in the way of the next one.
+    ProgramSpec prepare_start(std::uint8_t program);
+    /// Empties the log of the task.
+    ProgramSpec prepare_task(std::uint8_t task, const std::string& command);
+
+    /// Requires: The real process of the service runs.
+    bool is_ready(std::uint8_t service);
+    /// Returns true if the application listens on the port of AppPlan::ready, or has no such port.
+    bool is_app_ready() const;
+    ServiceRelay& relay() { return relay_; }
+
+private:
+    struct Service {
+        os::PrivateFolder folder;
+        std::unique_ptr<Postgres> postgres = nullptr;
+        std::string address = {};  // See os::is_listened_on().
+        std::uint16_t port = 0;
+    };
+
+    Programs() = default;
+    sim::Result<void, LoadError> add_service(const ServicePlan& plan);
+    void publish(const ServicePlan& plan, const Service& service, std::uint16_t port);
+    ProgramSpec in_shell(std::uint8_t program, const std::string& command) const;
+    std::string local(const char* address) const;
+
+    AppPlan app_;
+    std::vector<std::string> command_;
+    os::PrivateFolder sockets_;
+    std::filesystem::path logs_;
+    std::vector<Service> services_;
+    ProgramSpec shared_;  // It has the variables that all programs get.
+    ServiceRelay relay_;
+};
+
+}  // namespace assize::scenarios::serve

@@ -16,6 +16,10 @@ import org.opentest4j.TestAbortedException;
  * Gives each test an empty, simulated Kafka cluster. The test fails if a guarantee is violated, a
  * record is lost, or a fault never starts: docs/testing.md. The tests of a static field share a
  * server, and so run one at a time.
+ *
+ * <p>If a static field is used outside a test, as Spring does when it creates its context, the
+ * clients may outlive the test. All tests then share one cluster, which keeps its ports and its
+ * records until the JVM exits. Each test still gets its own verdict.
  */
 public final class AssizeExtension extends Cluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -24,6 +28,8 @@ public final class AssizeExtension extends Cluster
     private volatile Class<?> owner;  // The outermost class; null for a field that is not static.
     private volatile ExtensionContext test;  // The one that has the turn.
     private volatile Server server;
+    private volatile SharedSession shared;  // Null unless the tests share one cluster.
+    private volatile boolean wasUsedOutsideTest;
     private volatile boolean expectsLoss;
 
     /** Takes the arguments of {@code assize serve}, such as a scenario and "--strict". */
@@ -31,11 +37,39 @@ public final class AssizeExtension extends Cluster
         this.arguments = List.of(arguments);
     }
 
+    /** Starts the server if it is needed before a test. */
     @Override
-    public Map<String, String> environment() {
+    public synchronized Map<String, String> environment() {
         if (test != null && server != null) return server.environment;
-        throw new IllegalStateException("the cluster exists only from @BeforeEach to @AfterEach, "
+        try {
+            if (!wasUsedOutsideTest) {
+                if (server != null) server.stop();
+                prepareEmptyCluster();
+            }
+        } catch (IOException error) {
+            throw new IllegalStateException("cannot start assize serve", error);
+        } catch (InterruptedException error) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while assize serve was starting", error);
+        }
+        wasUsedOutsideTest = true;
+        return server.environment;
+    }
+
+    @Override
+    public String request(String method, String path, String body) {
+        if (owner != null || test != null) return super.request(method, path, body);
+        throw new IllegalStateException("the cluster can be controlled only while its tests run, "
                 + "and only if the field is annotated with @RegisterExtension");
+    }
+
+    @Override
+    public void accepted(String identity) {
+        if (wasUsedOutsideTest && owner != null) {
+            throw new IllegalStateException("accepted() is not available if the tests share one "
+                    + "cluster, because accepted records are checked only when a cluster ends");
+        }
+        super.accepted(identity);
     }
 
     /** States that the current test must lose acknowledged records. It fails if it loses none. */
@@ -51,22 +85,30 @@ public final class AssizeExtension extends Cluster
     @Override
     public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
         turn.acquire();
-        test = context;
-        expectsLoss = false;
-        if (server == null || !server.isRunning()) {
-            server = null;
-            server = new Server(arguments);
-            return;
+        synchronized (this) {
+            test = context;
+            expectsLoss = false;
+            if (!wasUsedOutsideTest) {
+                prepareEmptyCluster();
+            } else if (!server.isRunning()) {
+                throw server.ended("has stopped");  // A new server would have other ports.
+            } else if (shared == null && owner != null) {
+                shared = new SharedSession(this, server);
+            }
         }
-        // This cluster has run since the last test, and so have the faults of its scenario.
-        Server.remove(Path.of(member(reset("report=0"), "folder")));
     }
 
     @Override
     public void afterEach(ExtensionContext context) throws IOException, InterruptedException {
         if (test != context) return;
         try {
-            if (server != null) judge(context.getExecutionException().orElse(null));
+            Throwable thrown = context.getExecutionException().orElse(null);
+            boolean hasFailed = thrown != null && !(thrown instanceof TestAbortedException);
+            if (shared != null) {
+                shared.judge(hasFailed, expectsLoss);
+            } else if (server != null) {
+                judge(hasFailed);
+            }
         } finally {
             test = null;
             turn.release();
@@ -77,11 +119,20 @@ public final class AssizeExtension extends Cluster
     public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
         if (owner != context.getRequiredTestClass()) return;
         owner = null;
-        if (server != null) server.stop();
+        if (server != null && !wasUsedOutsideTest) server.stop();
     }
 
-    private void judge(Throwable thrown) throws IOException, InterruptedException {
-        boolean hasFailed = thrown != null && !(thrown instanceof TestAbortedException);
+    private void prepareEmptyCluster() throws IOException, InterruptedException {
+        if (server == null || !server.isRunning()) {
+            server = null;
+            server = new Server(arguments);
+            return;
+        }
+        // This cluster has run since the last test, and so have the faults of its scenario.
+        Server.remove(Path.of(member(reset("report=0"), "folder")));
+    }
+
+    private void judge(boolean hasFailed) throws IOException, InterruptedException {
         String run = reset("report=" + (hasFailed ? 1 : 0)
                 + "&loss=" + (expectsLoss ? "expected" : "forbidden"));
         // Open clients would find the next cluster on these ports. A fault can hide them.

@@ -59,11 +59,26 @@ final class Server {
     void stop() throws IOException, InterruptedException {
         if (!isRunning()) return;
         end();
+        removeLastRun();
+    }
+
+    /** Removes the log and the last run of a session that has ended. */
+    void removeLastRun() throws IOException {
         Path latest = out.resolve("latest");
         if (Files.exists(latest)) remove(latest.toRealPath());
         Files.deleteIfExists(latest);
         Files.delete(log);
         out.toFile().delete();  // Does nothing unless it is empty.
+    }
+
+    /** Returns the path of the report that the session writes when it ends. */
+    Path report() {
+        return out.resolve("latest/report.html");
+    }
+
+    /** Returns the output after the variables, which ends with the verdict after end(). */
+    String verdict() throws IOException {
+        return output().replaceFirst("(?s).*ASSIZE_TOKEN=[^\n]*\n", "");
     }
 
     /** Ends a session that has failed, and returns an exception with its last lines. */
@@ -80,7 +95,8 @@ final class Server {
         }
     }
 
-    private int end() throws InterruptedException {
+    /** Ends the session, and returns its exit code. */
+    int end() throws InterruptedException {
         process.destroy();
         if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) process.destroyForcibly();
         return process.waitFor();

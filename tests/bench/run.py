@@ -12,7 +12,7 @@ from pathlib import Path
 
 USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 COMPILED = ["kernel", "cluster", "checkers", "timeline", "serve", "audit", "proxy", "kafka"]
-SCRIPTS = ["hunt", "scale", "virtual"]
+SCRIPTS = ["hunt", "scale", "service", "virtual"]
 
 
 def fail(code: int, message: str):

@@ -1,0 +1,2 @@
+create table orders (id integer primary key, item text not null);
+create table outbox (id integer primary key, item text not null);

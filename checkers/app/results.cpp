@@ -20,7 +20,12 @@ namespace {
 using ResultRecords = std::vector<ResultRecord>;
 using ResultOrProblem = sim::Result<ResultRecords, std::string>;
 
-constexpr std::string_view kNotFinished = "the application did not finish its work";
+/// Returns why the results may be incomplete without any fault of the application, or "".
+std::string why_incomplete(const AppHistory& history) {
+    if (!history.completed()) return "the application did not finish its work";
+    const auto* load = history.end_of(model::AppCommand::kLoad);
+    return load && load->status != 0 ? failure_in_words("the load", load) : "";
+}
 
 // --- The results of this run.
 
@@ -97,9 +102,7 @@ std::uint64_t hash_of_input(const Traffic& traffic) {
 
 ObservedResults observe_results(const Traffic& traffic) {
     const AppHistory& history = traffic.history;
-    if (!history.completed()) return {std::string(kNotFinished)};
-    if (const auto* load = history.end_of(model::AppCommand::kLoad); load && load->status != 0)
-        return {failure_in_words("the load", load)};
+    if (std::string why = why_incomplete(history); !why.empty()) return {std::move(why)};
     ObservedResults observed{.input = hash_of_input(traffic)};
     for (const ResultRule& rule : traffic.setup.results) {
         auto records =
@@ -226,7 +229,8 @@ void check_exit_of_check(const Traffic& traffic, OutsideEvidence& outside) {
                  .guarantee = check.empty() ? not_guaranteed("the table [app] has no check")
                                             : guaranteed("the table [app] has a check")});
     if (check.empty()) return;
-    if (!traffic.history.completed()) return add_doubt(findings, std::string(kNotFinished));
+    if (std::string why = why_incomplete(traffic.history); !why.empty())
+        return add_doubt(findings, std::move(why));
     const AppHistory::CommandEnd* end = traffic.history.end_of(model::AppCommand::kCheck);
     findings.was_tested = end && end->status == 0;
     if (findings.was_tested) return;

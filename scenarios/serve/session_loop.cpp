@@ -396,6 +396,9 @@ sim::Result<std::string, std::string> references_for(const Plan& plan, const Ser
                                                         : fmt::format("--speed={}", options.speed)};
     if (options.length) words.push_back("--for=" + *options.length);
     if (options.stuck_after) words.push_back("--stuck-after=" + *options.stuck_after);
+    words.push_back("--max-cpu=" + format::to_text(options.limits.cpu));
+    if (options.limits.wall != sim::Duration::max())
+        words.push_back("--max-wall=" + format::to_text(options.limits.wall));
     return serve::run_references(plan, words, options.command, options.virtual_time);
 }
 

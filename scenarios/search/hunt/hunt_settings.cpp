@@ -285,8 +285,11 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     const Plan own = options.source.plan(0);
     std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
         const Plan& kept = corpus_entry.plan;
+        // The user has allowed only the commands of the scenario.
         const bool concerns_same =
-            kept.app && kept.scenario == own.scenario && kept.title == own.title;
+            kept.app && own.app && kept.scenario == own.scenario && kept.title == own.title &&
+            commands_of(*kept.app) == commands_of(*own.app) &&
+            (commands_of(*own.app).empty() || kept.app->folder == own.app->folder);
         if (settings.command.empty() ? kept.app.has_value() : !concerns_same) return true;
         if (corpus_entry.limits().compares && !settings.compare) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;

@@ -42,15 +42,6 @@ std::string command_in_words(std::string_view command) {
     return fmt::format("`{}{}`", text, command.size() > kMaxColumns ? "..." : "");
 }
 
-/// Returns the printable form of a line of a listing. A long row keeps its first column, which may
-/// be its key (see record_of_line()).
-std::string printable_line(std::string_view line) {
-    const std::size_t end = line.find_first_of("|\t");
-    std::string whole = printable_identity(line);
-    if (end == line.npos || whole.size() >= line.size()) return whole;
-    return printable_identity(line.substr(0, end)) + "|" + printable_identity(line.substr(end + 1));
-}
-
 std::optional<std::int32_t> listing_of(const AppPlan& app,
                                        const std::optional<std::string>& command) {
     if (!command) return std::nullopt;
@@ -116,7 +107,7 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     if (plan_->check) setup_.check = command_in_words(*plan_->check);
     for (const ResultPlan& each : plan_->results) {
         setup_.results.push_back(rule_of_result(each, *plan_));
-        if (each.topic) sent_records_.try_emplace(*each.topic);
+        if (each.topic) written_records_.try_emplace(*each.topic);
     }
     for (const DeliveryPlan& each : plan_->deliveries) {
         using enum checkers::app::DeliveryRule::Order;
@@ -149,6 +140,11 @@ std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
     return results_.at(target_of(delivery)).size();
 }
 
+bool AppEvidence::has_result(const DeliveryPlan& delivery, std::string_view line) const {
+    return results_.at(target_of(delivery)).find(printable_identity(line)) !=
+           checkers::state::kNoNumber;
+}
+
 std::optional<std::int64_t> AppEvidence::identities_sent_to(const std::string& topic) const {
     if (!identity_plan_of(topic)) return std::nullopt;
     return sim::value_or_empty(sent_identities_, topic).size();
@@ -160,12 +156,30 @@ bool AppEvidence::may_lack_result(std::size_t index,
     const checkers::ObservedResults& expected = setup_.references.front();
     if (!expected.problem.empty()) return false;
     const checkers::app::ResultRule& rule = setup_.results[index];
-    std::set<checkers::ResultRecord> listed;
+    ResultSoFar listed;
     for (const std::string_view each : lines)
-        listed.insert(record_of_line(printable_line(each), rule.compare));
-    const auto& found = rule.listing ? listed : sent_records_.at(rule.of);
-    return !std::ranges::all_of(expected.results[index],
-                                [&](const auto& each) { return found.contains(each); });
+        listed.add(record_of_line(printable_line(*rule.listing, each), rule.compare));
+    const ResultSoFar& found = rule.listing ? listed : written_records_.at(rule.of);
+    const auto& needed = expected.results[index];
+    return std::ranges::any_of(needed, [&](const checkers::ResultRecord& each) {
+        if (rule.compare != checkers::app::ResultRule::Comparison::kLastValuePerKey)
+            return sim::value_or(found.counts, each, 0) <
+                   std::ssize(std::ranges::equal_range(needed, each));
+        const std::string* last = sim::lookup(found.last_values, each.key);
+        return !last || *last != each.value;
+    });
+}
+
+/// A long row of a result keeps its first column, which may be its key (see record_of_line()). A
+/// line of a delivery is an identity, so it must have the same form as that of a record.
+std::string AppEvidence::printable_line(std::int32_t listing, std::string_view line) const {
+    const bool is_identity = std::ranges::any_of(setup_.deliveries, [&](const auto& each) {
+        return each.from_listing == listing || each.to_listing == listing;
+    });
+    const std::size_t end = line.find_first_of("|\t");
+    std::string whole = printable_identity(line);
+    if (is_identity || end == line.npos || whole.size() >= line.size()) return whole;
+    return printable_identity(line.substr(0, end)) + "|" + printable_identity(line.substr(end + 1));
 }
 
 void AppEvidence::note_result(const std::string& target, std::string_view result) {
@@ -176,28 +190,39 @@ void AppEvidence::note_result(const std::string& target, std::string_view result
 
 void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
-    auto* of_result = sim::lookup(sent_records_, batch.partition.topic);
-    if ((!plan && !of_result) || batch.attempts > 1) return;
+    const bool is_of_result = written_records_.contains(batch.partition.topic);
+    if ((!plan && !is_of_result) || batch.attempts > 1) return;
+    Outputs& outputs = unwritten_[&batch];
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
         const model::wire::Record& record = (*records)[i];
-        if (of_result)
-            of_result->insert({printable_content(record.key), printable_content(record.value)});
+        if (is_of_result)
+            outputs.records.push_back(
+                {printable_content(record.key), printable_content(record.value)});
         if (!plan) continue;
         auto identity = identity_in(record, *plan);
-        if (identity) sent_identities_[batch.partition.topic].of(*identity);
-        for (const DeliveryPlan& each : plan_->deliveries) {
-            if (identity && std::ranges::count(each.to, batch.partition.topic) > 0)
-                note_result(target_of(each), *identity);
-        }
+        if (identity)
+            sent_identities_[batch.partition.topic].of(outputs.identities.emplace_back(*identity));
         identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
+    }
+}
+
+void AppEvidence::on_written(const ObservedBatch& batch) {
+    const auto outputs = unwritten_.extract(&batch);
+    if (!outputs) return;
+    for (const auto& each : outputs.mapped().records)
+        written_records_.at(batch.partition.topic).add(each);
+    for (const DeliveryPlan& delivery : plan_->deliveries) {
+        if (!sim::contains(delivery.to, batch.partition.topic)) continue;
+        const std::string target = target_of(delivery);
+        for (const std::string& each : outputs.mapped().identities) note_result(target, each);
     }
 }
 
 void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
                                 const model::wire::Record& record) {
     const bool is_simulated = simulated_producers_.contains(send.substr(0, send.rfind('/')));
-    if (sent_records_.contains(topic) || (is_simulated && !setup_.results.empty())) {
+    if (written_records_.contains(topic) || (is_simulated && !setup_.results.empty())) {
         const std::string key = printable_content(record.key),
                           value = printable_content(record.value);
         process_.simulation().emit(model::RecordContentRead{send, key, value},
@@ -231,7 +256,7 @@ void AppEvidence::on_command_ended(const CommandOutcome& outcome) {
     sim::Simulation& simulation = process_.simulation();
     const auto listing = static_cast<std::int32_t>(outcome.listing);
     for (const std::string_view each : outcome.lines()) {
-        const std::string line = printable_line(each);
+        const std::string line = printable_line(listing, each);
         simulation.emit(model::AppListed{listing, line}, {.changed = sim::Changed::kNo});
     }
     simulation.emit(model::AppCommandEnded{outcome.role, listing, outcome.status, outcome.message},

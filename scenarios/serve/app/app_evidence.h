@@ -34,6 +34,8 @@ public:
 
     /// Called when a real producer sends a batch. The cluster may lose or delete the batch later.
     void on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
+    /// Called when the batch has become an output of the application. See Recorder::on_written().
+    void on_written(const ObservedBatch& batch);
     /// Called for each record that Assize reads back from the cluster at the end of the run. `send`
     /// is the name of the send that wrote the record.
     void on_final_read(const std::string& topic, std::string_view send,
@@ -53,6 +55,8 @@ public:
     /// `delivery`. A result is a record in an output topic, or a line in the application's report
     /// file.
     std::int64_t results_of(const DeliveryPlan& delivery) const;
+    /// Returns true if one of these results has the identity in a line of a listing.
+    bool has_result(const DeliveryPlan& delivery, std::string_view line) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
     /// Returns the number of distinct identities that real producers have sent to a topic, or
     /// std::nullopt if the topic has no identity.
@@ -72,6 +76,23 @@ public:
     const std::vector<RunError>& errors() const { return errors_; }
 
 private:
+    /// What a batch contributes to the outputs, if it is written.
+    struct Outputs {
+        std::vector<std::string> identities;
+        std::vector<checkers::ResultRecord> records;
+    };
+    /// The records of a result so far.
+    struct ResultSoFar {
+        std::map<checkers::ResultRecord, std::int64_t> counts;
+        std::map<std::string, std::string> last_values;
+
+        void add(const checkers::ResultRecord& record) {
+            counts[record] += 1;
+            last_values[record.key] = record.value;
+        }
+    };
+
+    std::string printable_line(std::int32_t listing, std::string_view line) const;
     /// Handles one line of the report. If the line is malformed, returns the expected format.
     std::optional<std::string_view> on_line(std::string_view line);
     void on_damaged(std::int64_t line, const std::string& why);
@@ -91,10 +112,9 @@ private:
     /// results are records in an output topic, the key is Delivery::to, and the value holds the
     /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".
     std::map<std::string, checkers::state::Names> results_;
-    /// The identities, and for the topics of AppPlan::results the records, that were sent to a
-    /// topic.
-    std::map<std::string, checkers::state::Names> sent_identities_;
-    std::map<std::string, std::set<checkers::ResultRecord>> sent_records_;
+    std::map<std::string, checkers::state::Names> sent_identities_;  // By topic.
+    std::map<std::string, ResultSoFar> written_records_;  // For the topics of AppPlan::results.
+    std::map<const ObservedBatch*, Outputs> unwritten_;
 };
 
 }  // namespace assize::scenarios::serve

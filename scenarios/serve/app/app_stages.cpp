@@ -63,6 +63,12 @@ std::vector<Input> AppStages::advance(const Application& app, AppWatch& watch, b
     if (stage_ == Stage::kSetup) {
         if (const auto failed = run_setup()) return {*failed};
     }
+    if (stage_ == Stage::kSeededLines) {
+        if (auto all = run_listings()) {
+            watch.on_seeded(std::move(*all));
+            begin_test();
+        }
+    }
     return stage_ == Stage::kTest ? run_test(watch) : std::vector<Input>();
 }
 
@@ -87,7 +93,8 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
         if (running != state.incarnation) state = {running, runner_.elapsed()};
         if (running && !state.is_ready) state.is_ready = programs_.is_ready(service.number);
         programs_.relay().set_open(service.number - kFirstService, state.is_ready);
-        if (running && service.process->paused()) state.since = runner_.elapsed();
+        state.is_paused = running && service.process->paused();
+        if (state.is_paused) state.since = runner_.elapsed();
         if (!running || state.is_ready || app.end() ||
             runner_.elapsed() - state.since <= plan_.timeout)
             continue;
@@ -101,7 +108,8 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
 }
 
 bool AppStages::are_services_ready() const {
-    return std::ranges::all_of(services_, [](const auto& each) { return each.second.is_ready; });
+    return std::ranges::all_of(
+        services_, [](const auto& each) { return each.second.is_ready && !each.second.is_paused; });
 }
 
 void AppStages::start_services() {
@@ -127,7 +135,11 @@ std::optional<Input> AppStages::run_setup() {
             return Application::input_of({model::AppEnd::kFailed, false});
         }
     }
-    begin_test();
+    const auto ends_at_command = [](const DeliveryPlan& each) {
+        return each.to_command.has_value();
+    };
+    stage_ = Stage::kSeededLines;
+    if (!plan_.setup || std::ranges::none_of(plan_.deliveries, ends_at_command)) begin_test();
     return std::nullopt;
 }
 
@@ -168,7 +180,9 @@ std::vector<Input> AppStages::run_last_commands(const Application& app) {
         if (!all) return {};
         for (const std::string& each : listings_) inputs.push_back(all->at(each).to_input());
     }
-    if (plan_.check && app.end()->is_complete) {
+    // A check that cannot reach a service would accuse the application.
+    const bool can_check = are_services_ready() || tasks_.contains(kCheckTask);
+    if (plan_.check && app.end()->is_complete && can_check) {
         const auto ended = run_task(kCheckTask, *plan_.check, model::AppCommand::kCheck);
         if (!ended) return inputs;
         inputs.push_back(ended->to_input());

@@ -31,7 +31,14 @@ public:
     bool is_over(const Application& app) const;
 
 private:
-    enum class Stage : std::uint8_t { kServices, kSetup, kTest, kLastCommands, kOver };
+    enum class Stage : std::uint8_t {
+        kServices,
+        kSetup,
+        kSeededLines,
+        kTest,
+        kLastCommands,
+        kOver
+    };
     struct Task {
         sim::Duration started_at;  // See CommandRunner::elapsed().
         std::optional<std::string> start_error;
@@ -42,6 +49,7 @@ private:
         std::optional<sim::IncarnationId> incarnation = std::nullopt;
         sim::Duration since = sim::Duration::zero();
         bool is_ready = false;
+        bool is_paused = false;
     };
 
     /// Returns an input that ends the test if a service has not become ready in time.

@@ -79,7 +79,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
         !is_done && (is_rebalancing || progress.has(ClientProgress::Work::kAny));
     if (is_unsettled || has_work || may_repeat) busy_at_ = now;
 
-    const auto owed = wait_for_missing_outputs(clients_, position, listings_);
+    const auto owed = wait_for_missing_outputs(clients_, position, listings_, seeded_);
     // An application that has never tried to commit may store its offsets elsewhere.
     const bool needs_no_commit = position.has_fetched && !activity.has_tried_commit() && !owed;
     const State state{.has_fetched = position.has_fetched,
@@ -118,7 +118,9 @@ void AppWatch::on_listed(Listings listings) {
     wants_listings_ = false;
     next_look_ = listed_at_;
     // The order of the lines may change from one run to the next.
-    const auto size_of = [](const auto& each) { return each.second.output.size(); };
+    const auto size_of = [](const auto& each) {
+        return std::pair(each.second.status, each.second.output.size());
+    };
     if (!std::ranges::equal(listings, listings_, {}, size_of, size_of)) changed_at_ = listed_at_;
     listings_ = std::move(listings);
 }

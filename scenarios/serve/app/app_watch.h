@@ -26,6 +26,8 @@ public:
     /// Returns true if the listings should run, because the decision needs their current output.
     bool wants_listings() const { return wants_listings_; }
     void on_listed(Listings listings);
+    /// Takes the output of the listings after the setup. These lines are no outputs.
+    void on_seeded(Listings listings) { seeded_ = std::move(listings); }
 
 private:
     /// The state of the application at one call of look().
@@ -59,6 +61,7 @@ private:
     std::optional<State> last_state_;
     sim::Instant state_since_ = sim::Instant::origin();
     Listings listings_;
+    Listings seeded_;
     bool wants_listings_ = false;
     sim::Instant listed_at_ = sim::Instant::origin();
     /// The time of the last new output, or the last time at which the application was disturbed.

@@ -12,9 +12,17 @@ namespace {
 /// retry topic. Such work gets this many times the timeout.
 constexpr std::int64_t kTimeoutsForOwnTopic = 10;
 
-std::int64_t distinct_lines_of(const CommandOutcome& listing) {
+/// A listing may fail because of a fault, so it is repeated for this time after the last one.
+constexpr sim::Duration kTimeForFailedListing = sim::Duration::seconds(10);
+
+std::int64_t distinct_lines_of(const CommandOutcome& listing,
+                               const CommandOutcome* except = nullptr) {
     const std::vector<std::string_view> lines = listing.lines();
-    return std::ssize(std::set(lines.begin(), lines.end()));
+    std::set distinct(lines.begin(), lines.end());
+    if (except) {
+        for (const std::string_view each : except->lines()) distinct.erase(each);
+    }
+    return std::ssize(distinct);
 }
 
 std::int64_t offsets_before_start(const AppPlan& app, const std::string& topic) {
@@ -44,34 +52,42 @@ std::int64_t outputs_needed(const DeliveryPlan& delivery, const RealClients& cli
 }
 
 bool lacks_outputs(const DeliveryPlan& delivery, const RealClients& clients,
-                   const AppPosition& position, const Listings& listings) {
+                   const AppPosition& position, const Listings& listings, const Listings& seeded) {
     std::int64_t needed = outputs_needed(delivery, clients, position, listings);
+    if (needed > 0 && delivery.from_command && !delivery.to_command) {
+        return !std::ranges::all_of(listings.at(*delivery.from_command).lines(), [&](auto line) {
+            return clients.evidence().has_result(delivery, line);
+        });
+    }
     for (const DeliveryPlan& other : clients.world().plan().app->deliveries) {
         if (!delivery.group && other.to == delivery.to && other.to_command == delivery.to_command &&
             delivery.from && other.from && other.from != delivery.from)
             needed += outputs_needed(other, clients, position, listings);
     }
-    return needed > (delivery.to_command ? distinct_lines_of(listings.at(*delivery.to_command))
-                                         : clients.evidence().results_of(delivery));
+    if (!delivery.to_command) return needed > clients.evidence().results_of(delivery);
+    return needed > distinct_lines_of(listings.at(*delivery.to_command),
+                                      sim::lookup(seeded, *delivery.to_command));
 }
 
 }  // namespace
 
 std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients,
                                                       const AppPosition& position,
-                                                      const Listings& listings) {
+                                                      const Listings& listings,
+                                                      const Listings& seeded) {
     const Plan& plan = clients.world().plan();
     const AppPlan& app = *plan.app;
     if (listings.size() < listings_of(app).size()) return app.timeout;
-    // A command that fails is reported at the end, and waiting would not help it.
+    // Only the check knows which outputs it needs.
+    if (app.check && app.deliveries.empty() && app.results.empty()) return app.timeout;
     if (std::ranges::any_of(listings, [](const auto& each) { return each.second.status != 0; }))
-        return std::nullopt;
+        return kTimeForFailedListing;
     std::optional<sim::Duration> longest;
     const auto wait_for = [&](sim::Duration time) {
         longest = std::max(longest.value_or(time), time);
     };
     for (const DeliveryPlan& each : app.deliveries) {
-        if (!lacks_outputs(each, clients, position, listings)) continue;
+        if (!lacks_outputs(each, clients, position, listings, seeded)) continue;
         const bool is_postponed = std::ranges::any_of(position.unfinished, [&](const auto& topic) {
             return topic != each.from && !is_fed(plan, topic) &&
                    !checkers::app::is_framework_topic(topic);

@@ -13,9 +13,11 @@ using Listings = std::map<std::string, CommandOutcome>;
 
 /// An application can postpone an output, although it has committed the input. Returns how long to
 /// wait without any new output, or std::nullopt if no output seems to be missing. This only guides
-/// the waiting, and the checkers decide later what is lost.
+/// the waiting, and the checkers decide later what is lost. `seeded` has the lines that existed
+/// before the application started.
 std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients,
                                                       const AppPosition& position,
-                                                      const Listings& listings);
+                                                      const Listings& listings,
+                                                      const Listings& seeded);
 
 }  // namespace assize::scenarios::serve

@@ -251,6 +251,10 @@ SteeringResponse Steering::scenario() const {
 // --- Clusters.
 
 Steering::Task Steering::reset(ResetRequest request) {
+    if (const auto& app = plan_->app; app && (!app->services.empty() || app->setup || app->load)) {
+        return responded_with(SteeringResponse::rejection(
+            409, {"a reset cannot undo the services, the setup or the load; start a new session"}));
+    }
     reset_request_ = {reset_request_.wants_report || request.wants_report,
                       std::max(reset_request_.loss, request.loss)};
     source_.reset();

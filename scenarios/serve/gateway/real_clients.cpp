@@ -72,6 +72,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     if (world.plan().on) recorder_->infer_appends();
     evidence_ = std::make_unique<AppEvidence>(world.plan(), setup, process);
     recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
+    recorder_->on_written(std::bind_front(&AppEvidence::on_written, evidence_.get()));
     recorder_->inform(evidence_->protocol());
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);

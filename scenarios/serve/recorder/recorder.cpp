@@ -80,7 +80,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     exchange.has_response = request->acks != 0;
     if (exchange.has_response) return exchange;
     for (const auto& [producer, batch] : exchange.attempts) {
-        producer->on_acknowledged(*batch, std::nullopt);
+        acknowledge(*producer, *batch, std::nullopt);
         activity_.on_produced(exchange.note, {.partition = to_string(batch->partition)},
                               simulation_.now());
     }
@@ -168,6 +168,14 @@ void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {
     exchange.fetch = std::move(*request);
 }
 
+void Recorder::acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
+                           std::optional<model::Offset> base) {
+    producer.on_acknowledged(batch, base);
+    if (!on_written_) return;
+    if (producer.setup().transactional_id.empty()) return on_written_(batch);
+    uncommitted_[&producer].push_back(&batch);
+}
+
 void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
     const auto request = frame.as<wire::EndTxnRequest>();
     if (!request) return;
@@ -182,6 +190,10 @@ void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
     ObservedProducer& producer = *found->second;
     exchange.client = producer.incarnation();
     if (request->committed) producer.on_commit(request->producer_epoch);
+    for (const ObservedBatch* batch : std::exchange(uncommitted_[&producer], {})) {
+        if (request->committed && batch->epoch == model::ProducerEpoch(request->producer_epoch))
+            on_written_(*batch);
+    }
     const auto ending = producer.transactions().begin_to_end(
         {.epoch = request->producer_epoch, .commits = request->committed});
     if (!ending) return;
@@ -253,10 +265,10 @@ void Recorder::on_produced(const Exchange& exchange, const real::ResponseFrame& 
         if (!result || is_error(error)) {
             producer->on_failed(*batch, to_string(error));
         } else if (result->base_offset < 0) {
-            producer->on_acknowledged(*batch, std::nullopt);
+            acknowledge(*producer, *batch, std::nullopt);
         } else {
             names_.on_acknowledged(*batch, result->base_offset);
-            producer->on_acknowledged(*batch, model::Offset(result->base_offset));
+            acknowledge(*producer, *batch, model::Offset(result->base_offset));
         }
         activity_.on_produced(
             exchange.note,

@@ -69,6 +69,11 @@ public:
     using BatchObserver =
         std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
     void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
+    /// Sets a function that is called when a batch is acknowledged. For a transactional producer,
+    /// it is called when the producer asks to commit the batch. It may be called more than once.
+    void on_written(std::function<void(const ObservedBatch&)> observer) {
+        on_written_ = std::move(observer);
+    }
     /// Passes the values in responses that client.protocol needs to `protocol`.
     /// Requires: `protocol` outlives the simulation.
     void inform(checkers::app::ProtocolHistory& protocol) { protocol_ = &protocol; }
@@ -99,6 +104,8 @@ private:
                                   const model::wire::RecordBatchView& batch);
     void on_produced(const Exchange& exchange, const real::ResponseFrame& frame);
     void on_fetch(Exchange& exchange, const real::RequestFrame& frame);
+    void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
+                     std::optional<model::Offset> base);
     void on_end_txn(Exchange& exchange, const real::RequestFrame& frame);
     void on_lookup(const Exchange& exchange, const real::ResponseFrame& frame);
     using Reported = checkers::app::ProtocolHistory::Reported;
@@ -114,6 +121,9 @@ private:
     std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;
     BatchObserver on_batch_;
+    std::function<void(const ObservedBatch&)> on_written_;
+    /// The acknowledged batches of each transactional producer since its last EndTxn request.
+    std::map<const ObservedProducer*, std::vector<const ObservedBatch*>> uncommitted_;
     checkers::app::ProtocolHistory* protocol_ = nullptr;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;

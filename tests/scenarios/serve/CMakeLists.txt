@@ -25,4 +25,5 @@ assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
                         "*.test_a_filter_is_*"
                         "*.test_work_in_a_retry_*"
                         "*.test_a_load_feeds_*"
+                        "*.test_a_result_is_waited_*"
                         "*.test_a_pause_a_partition_*")

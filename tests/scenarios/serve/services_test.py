@@ -311,6 +311,25 @@ def tick():
         self.assertEqual([verdict["deliveries"][0][each] for each in ("lost", "behind")], [0, 1])
         self.consume(1, PIPELINE + 'within = "30s"', self.LATER)
 
+    def test_a_postponed_row_is_waited_for_despite_seeded_rows_and_a_listing_that_fails(self):
+        store = self.LATER.replace('send("invoices", each[1])',
+                                   'open("t", "ab", 0).write(each[1] + b"\\n")')
+        # The second listing fails, as it would during a fault of a database.
+        self.consume(0, """
+[app]
+setup = "echo old >t"
+identity = { orders = "key" }
+[[app.delivery]]
+from = "orders"
+to.command = "echo >>calls; test $(wc -l <calls) != 2 && cat t"
+guarantee = "exactly-once"
+within = "2m"
+""", f"os.chdir({str(self.folder)!r})" + store)
+
+    def test_a_result_is_waited_for_until_it_has_each_repetition(self):
+        later = self.LATER.replace("each[1])", 'b"same")')
+        self.consume(0, '[[app.result]]\nof = "invoices"\nwithin = "2m"\n', later)
+
     def test_work_in_a_retry_topic_gets_more_time_than_the_timeout(self):
         self.consume(0, PIPELINE + '[[topic]]\nname = "retry"\n', """
 import threading
@@ -338,6 +357,7 @@ threading.Thread(target=retry, daemon=True).start()
         self.consume(0, '[app]\ncheck = "sh check.sh 0"\n', self.COUNT)
         verdict = self.consume(1, '[app]\ncheck = "sh check.sh 3"\n', self.COUNT)
         self.assertIn("exit code 3: 20 dots", property_of(verdict, "app.check")["summary"])
+        self.consume(2, '[app]\ncheck = "false"\nload = "false"\n', self.COUNT)
 
     def test_a_load_feeds_a_service_whose_dual_write_loses_an_event(self):
         scenario = """

@@ -131,8 +131,10 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
 
 std::optional<NoHunt> ApplicationHunt::learn() {
     if (!first_plan_.app->results.empty()) {
-        references_ = serve::run_references(first_plan_, options_.clock_options,
-                                            options_.sessions.command, is_exact_);
+        std::vector<std::string> words = options_.clock_options;
+        words.push_back(fmt::format("--max-wall={}s", budget_seconds_));
+        references_ =
+            serve::run_references(first_plan_, words, options_.sessions.command, is_exact_);
     }
     start(jobs_.first_new_job(), first_plan_);
     const auto first = pool_.take([this] { return has_to_stop(); }).value_or(nullptr);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/app/client_protocol.h"
+#include "checkers/core/changelog_topic.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 
@@ -41,8 +42,7 @@ std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::s
 }  // namespace
 
 bool is_framework_topic(const std::string& topic) {
-    return topic.starts_with('_') || topic.ends_with("-changelog") ||
-           topic.ends_with("-repartition");
+    return topic.starts_with('_') || is_changelog_topic(topic) || topic.ends_with("-repartition");
 }
 
 std::vector<std::string> DeliveryRule::topics() const {

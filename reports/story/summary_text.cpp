@@ -198,11 +198,10 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
     for (const checkers::ResultSummary& each : verdict.results) {
-        summaries.push_back(
-            {fmt::format("{} has {} as in the run without faults ({})", each.of,
-                         each.differing == 0 ? "the same result" : "not the same result",
-                         count_of(each.records, "record")),
-             each.examples});
+        summaries.push_back({fmt::format("the result of {} {} the run without faults ({})", each.of,
+                                         each.differing == 0 ? "is the same as in" : "differs from",
+                                         count_of(each.records, "record")),
+                             each.examples});
     }
     for (const auto& each : verdict.pipelines) summaries.push_back(in_words(each));
     for (const checkers::ErrorSummary& each : verdict.errors) {

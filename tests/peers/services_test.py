@@ -29,6 +29,7 @@ class Services(ServeTest):
                 errors="replace", check=False)
             self.assertEqual(done.returncode, exit_code, done.stdout)
             self.assertRegex(done.stdout, f"(?m)^{label}")
+            self.assertNotIn("restore-consumer received nothing", done.stdout)
 
     def test_a_dual_write_loses_an_order_and_an_outbox_does_not(self):
         need("curl")

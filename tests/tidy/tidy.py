@@ -104,7 +104,8 @@ PLACES = [
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     *((f"word {word}", place, reason) for words, place, reason in (
-        ("changelog repartition", "checkers/app/traffic.cpp", "Kafka Streams names its topics so"),
+        ("changelog", "checkers/core/changelog_topic.h", "Kafka Streams names its topics so"),
+        ("repartition", "checkers/app/traffic.cpp", "Kafka Streams names its topics so"),
         ("sends_ sends_at_several_offsets", "checkers/consistency.cpp", "counters of a verdict"),
         ("no_offset out_of_range", "checkers/explain/advice/", "the names of CauseKind"),
         ("AAAAAAAAAAAAAAAAAAAAAQ", "checkers/invariants/kraft/", "the model formats this id"),

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/changelog_topic.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/accounts/reader_history.h"
 #include "checkers/explain/accounts/wait_reasons.h"
@@ -355,6 +356,7 @@ private:
         std::map<std::string_view, std::vector<sim::Instant>> progress;
         for (const auto& [partition, spans] : partitions) {
             const std::string& name = ledger_.partition_name(partition);
+            if (reader.is_real && !is_group && is_changelog_topic(topic_of(name))) continue;
             PartitionWaits waits = waits_of_reader(reader, partition, spans);
             std::ranges::copy(progress[name], std::back_inserter(waits.all.progress));
             add_all(waits, topic_of(name), partition);

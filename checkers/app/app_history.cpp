@@ -54,7 +54,8 @@ void AppHistory::on_event(const Events& event) {
 void AppHistory::on_command_or_service(const Events& event) {
     const Moment now{event.at, event.id};
     if (const auto* message = event.as<model::ServiceMessage>()) {
-        last_messages_[std::string(message->client)] = {now, std::string(message->text)};
+        last_messages_[std::string(message->client)] = {
+            now, std::string(message->text), message->side == model::MessageSide::kResponse};
     } else if (const auto* lost = event.as<model::ServiceConnectionLost>()) {
         service_failures_.push_back(
             {event.id, event.id,
@@ -107,6 +108,11 @@ void AppHistory::on_process(const Events& event) {
     Stop& stop = stops_.emplace_back(Stop{{event.at, event.id}, name + what});
     const LastMessage* last = sim::lookup(last_messages_, name);
     if (!last || event.at - last->moment.at > kRecentMessage) return;
+    // The application may have received an earlier response, and gone on to other work.
+    if (last->is_response && last->moment.at < event.at) {
+        stop.what += fmt::format(" after `{}`", last->text);
+        return;
+    }
     stop.last_message = last->moment.event;
     stop.what += fmt::format(" at `{}`", last->text);
 }

@@ -129,6 +129,7 @@ private:
     struct LastMessage {
         Moment moment;
         std::string text;
+        bool is_response = false;
     };
     std::map<std::string, LastMessage, std::less<>> last_messages_;
     std::map<std::int32_t, Listing> listings_;

@@ -178,6 +178,7 @@ ImpactTotal impact_on_delivery(const Side& side, const DeliveryRule& delivery,
     // Without a fault, an input that has no output was passed over, as a filter does.
     const bool is_passed_over = side.in_topic == Impact::kLost && delivery.reads_topic() &&
                                 traffic.history.faults().empty() &&
+                                traffic.history.stops().empty() &&
                                 found.first_lost->outputs.empty();
     return {.impact = delivery.to.empty() || is_passed_over ? side.in_group : side.in_topic,
             .records = side.cases(found),

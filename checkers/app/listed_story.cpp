@@ -48,7 +48,8 @@ std::string why_not_stored(const Item& input, const DeliveryRule& delivery, cons
         return fmt::format("the application fetched it, {}and never stored it",
                            then.empty() ? "" : then + ", ");
     }
-    if (history.faults().empty()) return std::string(kPassedWithoutFault);
+    if (history.faults().empty() && history.stops().empty())
+        return std::string(kPassedWithoutFault);
     if (const std::string then = add_disturbances(history, fetch, commit, verdict); !then.empty()) {
         return fmt::format(
             "{}, and the offset was then committed without the result: repeat a failed write, and "

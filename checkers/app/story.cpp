@@ -322,7 +322,7 @@ private:
                                stop ? "then " + stop->what : "stayed");
         }
         constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
-        if (traffic_.history.faults().empty()) return std::string(kPassedWithoutFault);
+        if (!stop && traffic_.history.faults().empty()) return std::string(kPassedWithoutFault);
         if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
         add_resumption(stop->moment.event, "goes on past it");
         const std::string advice = unless_it_waits(

@@ -242,12 +242,18 @@ bool SessionFrontend::is_over() {
     return watch_ ? is_app_over() : is_command_over();
 }
 
+void SessionFrontend::note_forced_stop() {
+    // After a limit, the program has no CPU time left in which it could shut down.
+    if (processes_->forced_stop() && !LimitGuard::is_at_limit())
+        command_failure_ = processes_->forced_stop();
+}
+
 bool SessionFrontend::is_app_over() {
     const serve::Application& app = *clients_->application();
     if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs) ||
         !stages_->is_over(app))
         return false;
-    if (processes_->forced_stop()) command_failure_ = processes_->forced_stop();
+    note_forced_stop();
     if (app.end()->reason == model::AppEnd::kFailed && processes_->last_error())
         command_failure_ = processes_->last_error();
     return true;
@@ -255,7 +261,7 @@ bool SessionFrontend::is_app_over() {
 
 bool SessionFrontend::is_command_over() {
     if (!processes_->take_exits(serve::kCommandGrace).empty()) {
-        if (processes_->forced_stop()) command_failure_ = processes_->forced_stop();
+        note_forced_stop();
         if (processes_->last_error()) command_failure_ = processes_->last_error();
         return true;
     }

@@ -99,6 +99,7 @@ private:
     void start_command();
     void say_now(const std::string& what) const;
     bool is_command_over();
+    void note_forced_stop();
     bool is_app_over();
     void note_interruption();
     std::FILE* stream() const { return common_.json ? stderr : stdout; }

@@ -400,7 +400,7 @@ private:
             if (std::ranges::any_of(setup_.consumers, is_member)) continue;
             for (const auto& [span, process, expiration] : known.expired_after_stops) {
                 add(Kind::kDeadMember, group, span,
-                    fmt::format("group {} kept a silent member after {} had stopped", group,
+                    fmt::format("group {} still counted the stopped {} as a member", group,
                                 process),
                     {.text = "a member is removed only when its session timeout has passed",
                      .events = {expiration}},

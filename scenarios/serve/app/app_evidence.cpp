@@ -192,7 +192,7 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
     const bool is_of_result = written_records_.contains(batch.partition.topic);
     if ((!plan && !is_of_result) || batch.attempts > 1) return;
-    Outputs& outputs = unwritten_[&batch];
+    Outputs& outputs = unwritten_[batch.first_record];
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
         const model::wire::Record& record = (*records)[i];
@@ -208,7 +208,7 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
 }
 
 void AppEvidence::on_written(const ObservedBatch& batch) {
-    const auto outputs = unwritten_.extract(&batch);
+    const auto outputs = unwritten_.extract(batch.first_record);
     if (!outputs) return;
     for (const auto& each : outputs.mapped().records)
         written_records_.at(batch.partition.topic).add(each);

@@ -114,7 +114,7 @@ private:
     std::map<std::string, checkers::state::Names> results_;
     std::map<std::string, checkers::state::Names> sent_identities_;  // By topic.
     std::map<std::string, ResultSoFar> written_records_;  // For the topics of AppPlan::results.
-    std::map<const ObservedBatch*, Outputs> unwritten_;
+    std::map<std::uint64_t, Outputs> unwritten_;          // By ObservedBatch::first_record.
 };
 
 }  // namespace assize::scenarios::serve

@@ -94,8 +94,8 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     next_look_ =
         now + std::clamp((now - std::max(state_since_, output_at_.value_or(state_since_))) / 10,
                          kShortestBetweenLooks, kLongestBetweenLooks);
-    const sim::Duration pause =
-        std::clamp((now - changed_at_) / 2, kShortestBetweenListings, kLongestBetweenListings);
+    const sim::Duration pause = std::clamp((now - (is_disturbed ? state_since_ : changed_at_)) / 2,
+                                           kShortestBetweenListings, kLongestBetweenListings);
     wants_listings_ = owed && has_all_input && position.has_fetched && are_services_ready &&
                       now - listed_at_ >= pause;
     const bool has_commits = position.has_input && position.ungrouped.empty();

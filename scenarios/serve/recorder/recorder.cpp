@@ -173,7 +173,7 @@ void Recorder::acknowledge(ObservedProducer& producer, const ObservedBatch& batc
     producer.on_acknowledged(batch, base);
     if (!on_written_) return;
     if (producer.setup().transactional_id.empty()) return on_written_(batch);
-    uncommitted_[&producer].push_back(&batch);
+    uncommitted_[producer.setup().name].push_back(&batch);
 }
 
 void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
@@ -190,7 +190,7 @@ void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
     ObservedProducer& producer = *found->second;
     exchange.client = producer.incarnation();
     if (request->committed) producer.on_commit(request->producer_epoch);
-    for (const ObservedBatch* batch : std::exchange(uncommitted_[&producer], {})) {
+    for (const ObservedBatch* batch : std::exchange(uncommitted_[producer.setup().name], {})) {
         if (request->committed && batch->epoch == model::ProducerEpoch(request->producer_epoch))
             on_written_(*batch);
     }

@@ -123,7 +123,7 @@ private:
     BatchObserver on_batch_;
     std::function<void(const ObservedBatch&)> on_written_;
     /// The acknowledged batches of each transactional producer since its last EndTxn request.
-    std::map<const ObservedProducer*, std::vector<const ObservedBatch*>> uncommitted_;
+    std::map<std::string, std::vector<const ObservedBatch*>> uncommitted_;
     checkers::app::ProtocolHistory* protocol_ = nullptr;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;

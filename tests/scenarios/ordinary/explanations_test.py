@@ -190,7 +190,7 @@ class Causes(ExplanationTest):
         said = self.explain_faults(
             '{ at = "1s", for = "40s", crash = "producer-1" }, '
             '{ at = "5s", for = "20s", crash = "brokers" }', NO_RERUNS,
-            "--set=producer.0.config.transactional.id=x")
+            "--set=producer.0.transactional_id=x")
         self.assertNotIn("had no transaction coordinator", said)
 
     def test_a_retention_that_an_operator_has_lowered_gets_no_advice_for_the_old_value(self):
@@ -198,6 +198,7 @@ class Causes(ExplanationTest):
             '{ at = "1s", for = "20s", shut_down = "consumer-1" }, { at = "2s", for = "15s", '
             'alter_topic = { topic = "t", config."retention.ms" = 2000 } }', NO_RERUNS,
             "--set=cluster.config.log.retention.check.interval.ms=1000",
+            "--set=cluster.config.log.initial.task.delay.ms=0",
             "--set=topic.0.config.internal.segment.bytes=512")
         self.assertIn("SKIPPED", said)
         self.assertNotIn("Set retention.ms", said)

@@ -85,7 +85,7 @@ class Delivery(ServeTest):
         self.judge(tables, 0, *first, "sleep 8", BOTH_INVOICES[1])
         self.assertIn("although the first send had succeeded", self.words)
         self.judge(tables.replace("[app]", '[app]\ntimeout = "5s"'), 1, *first, "sleep 1000")
-        self.assertIn("DATA LOST: 1 of 2", self.words)
+        self.assertIn("SKIPPED: 1 of 2", self.words)
         self.assertIn("Assize stopped the idle application: raise app.timeout", self.words)
 
     def test_an_output_of_an_aborted_input_breaks_at_most_once(self):

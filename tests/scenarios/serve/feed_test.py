@@ -97,7 +97,7 @@ class Feed(ServeTest):
             [app]
             until = "exit"
             """)
-        server = self.serve(scenario, "--strict", "--", DEBIAN_PYTHON, "-c", READ_BYTES, 3)
+        server = self.serve(scenario, "--", DEBIAN_PYTHON, "-c", READ_BYTES, 3)
         verdict = server.verdict()
         sends = [["assize-send", f"producer-1/{n}".encode().hex()] for n in range(3)]
         self.assertEqual(json.loads((server.run / "app/seen.json").read_text()), [

@@ -106,7 +106,7 @@ TEST(Rejections, suggest_the_key_that_was_meant) {
     EXPECT_EQ(rejection(with("keys = 5", "colour = 5")),
               "s.toml:9:1: unknown key 'colour'; the allowed keys are count, topic, rate, every, "
               "records, keys, value_bytes, tombstones, key, value, headers, file, lines, "
-              "partition, config, host, user, starts, "
+              "binary_file, binary_records, partition, config, host, user, starts, "
               "transactional_id, records_per_transaction, abort_ratio, flush_before_abort, "
               "timestamps, sends, resend\n");
 }

@@ -187,15 +187,11 @@ class Causes(ExplanationTest):
         self.assertNotIn("t-0 has no other replica", said)
 
     def test_a_dead_producer_does_not_miss_its_coordinator(self):
-        said = self.explain_faults(
-            '{ at = "1s", for = "40s", crash = "producer-1" }, '
-            '{ at = "5s", for = "20s", crash = "brokers" }', NO_RERUNS,
-            "--set=producer.0.transactional_id=x")
-        self.assertNotIn("had no transaction coordinator", said)
+        self.assertNotIn("had no transaction coordinator", self.explain("dead_producer", NO_RERUNS))
 
     def test_a_retention_that_an_operator_has_lowered_gets_no_advice_for_the_old_value(self):
         said = self.explain_faults(
-            '{ at = "1s", for = "20s", shut_down = "consumer-1" }, { at = "2s", for = "15s", '
+            '{ at = "6s", for = "20s", shut_down = "consumer-1" }, { at = "7s", for = "15s", '
             'alter_topic = { topic = "t", config."retention.ms" = 2000 } }', NO_RERUNS,
             "--set=cluster.config.log.retention.check.interval.ms=1000",
             "--set=cluster.config.log.initial.task.delay.ms=0",

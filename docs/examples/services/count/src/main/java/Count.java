@@ -19,6 +19,7 @@ public class Count {
         config.put("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS"));
         config.put("state.dir", System.getenv("ASSIZE_APP_DIR"));
         config.put("processing.guarantee", arguments[0]);
+        config.put("replication.factor", 3);  // The changelog must survive the loss of a broker.
         config.put("statestore.cache.max.bytes", 0);  // Each new count is published immediately.
 
         var builder = new StreamsBuilder();

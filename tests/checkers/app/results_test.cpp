@@ -100,7 +100,7 @@ TEST(ListedDelivery, counts_the_lines_of_a_command_that_has_succeeded) {
     EXPECT_EQ(judge_rows({}, 1), "undecided undecided, 2 unchecked");
 }
 
-TEST(ListedDelivery, names_the_command_at_which_the_application_crashed) {
+TEST(ListedDelivery, names_the_command_that_was_answered_before_the_crash) {
     AppScript script({kToRows});
     script.add("orders", {"a"});
     script.fetch(0, 1);
@@ -111,7 +111,7 @@ TEST(ListedDelivery, names_the_command_at_which_the_application_crashed) {
     script.complete();
     script.list({"a", "a"});
     script.judge();
-    EXPECT_THAT(script.cause(), HasSubstr("again after app-1 crashed at `COMMIT`"));
+    EXPECT_THAT(script.cause(), HasSubstr("app-1 crashed after `COMMIT`"));
 }
 
 TEST(ListedDelivery, needs_an_output_for_each_line_of_its_input) {

@@ -4,6 +4,7 @@
 
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/units.h"
+#include "scenarios/plan/permissions.h"
 #include "sim/native/os/cores.h"
 #include "sim/numbers.h"
 

@@ -28,8 +28,9 @@ void add_broker_config(Command& command, std::optional<std::string>& path);
 /// Adds an option for each member of `options` except the path.
 void add_plan_options(Command& command, PlanOptions& options);
 
-/// Adds --strict.
+/// Adds --allow-commands, which sets Permissions::commands.
 void add_allow_commands(Command& command);
+/// Adds --strict.
 void add_strict(Command& command, bool& strict);
 /// Adds --allow and --deny.
 void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy);

@@ -127,6 +127,18 @@ std::vector<EffectKind> problems_of(const Verdict& verdict) {
     return kinds;
 }
 
+bool has_harmed_partitions(const Verdict& verdict, const Verdict& other) {
+    for (const ReaderAccount& account : verdict.readers) {
+        for (const auto& [partition, is_harmed] : account.is_harmed) {
+            const auto has_it = [&](const auto& each) {
+                return each.is_harmed.contains(partition);
+            };
+            if (is_harmed && std::ranges::none_of(other.readers, has_it)) return false;
+        }
+    }
+    return true;
+}
+
 bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
     const Lead lead = lead_of(verdict);
     if (lead.limit) {

@@ -425,5 +425,8 @@ std::vector<EffectKind> problems_of(const Verdict& verdict);
 /// - An outage must cover about the same period, and its cause must name the same processes.
 /// - No effect may be clearly smaller or twice as large, and sends must fail with the same error.
 bool shows_same_effect(const Verdict& verdict, const Verdict& other);
+/// Returns true if `other` has records in each partition in which `verdict` has lost, skipped or
+/// repeated some.
+bool has_harmed_partitions(const Verdict& verdict, const Verdict& other);
 
 }  // namespace assize::checkers

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -63,6 +64,9 @@ struct ReaderAccount {
     sim::Duration pending_for = sim::Duration::zero();
     /// True if a consumer without a group restarted at the earliest offset. Not written to files.
     bool starts_over = false;
+    /// The partitions that have acknowledged records. The value is true if one of these records was
+    /// lost, skipped or repeated. Not written to files.
+    std::map<std::string, bool> is_harmed = {};
 
     std::int64_t& operator[](RecordClass each) { return records[static_cast<std::size_t>(each)]; }
     std::int64_t operator[](RecordClass each) const {

@@ -54,8 +54,12 @@ public:
         });
         ledger_.sends().for_each([&](state::SendRef send) { classify(send, unprocessed); });
         std::vector<ReaderAccount> accounts;
-        for (const auto& [name, topic] : topics_)
-            accounts.emplace_back(topic.account).busy = busy_time(topic);
+        for (const auto& [name, topic] : topics_) {
+            ReaderAccount& account = accounts.emplace_back(topic.account);
+            account.busy = busy_time(topic);
+            for (const auto& [partition, is_harmed] : topic.is_harmed)
+                account.is_harmed[ledger_.partition_name(partition)] |= is_harmed;
+        }
         return accounts;
     }
 
@@ -66,6 +70,7 @@ private:
         sim::EventId delay_ended = state::kNoEvent;
         std::int64_t lag_at_start = 0;
         std::int64_t lag_at_end = 0;
+        std::map<std::uint32_t, bool> is_harmed = {};  // See ReaderAccount::is_harmed.
     };
     struct Mark {
         bool is_processed : 1 = false;
@@ -141,6 +146,9 @@ private:
                 found == RecordClass::kDeleted ? unprocessed.harmful_deletion(ref) : nullptr)
             (deletion->is_by_retention() ? account.expired : account.removed) += 1;
         account.repeated += mark.is_repeated;
+        if (send.partition != state::kNoNumber)
+            topic->is_harmed[send.partition] |=
+                mark.is_repeated || found == RecordClass::kLost || found == RecordClass::kSkipped;
         account.aborted_reads += mark.is_processed && is_aborted(ref, send);
         if (!mark.is_processed && found != RecordClass::kPending) return;
         if (!mark.is_processed && !account.is_real)

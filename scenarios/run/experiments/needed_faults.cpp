@@ -8,15 +8,22 @@ namespace assize::scenarios {
 
 namespace {
 
-MinimisedFaults minimise_by_reruns(const Plan& plan, const FaultSet& faults, Reruns& reruns) {
+MinimisedFaults minimise_by_reruns(const Plan& plan, const FaultSet& faults, Reruns& reruns,
+                                   const std::function<bool(const Rerun&)>& is_alike) {
     return minimise_faults(faults, [&](const std::vector<FaultSet>& sets) {
         const auto plan_at = [&](std::size_t i) { return with_only(plan, sets[i]); };
-        return sim::collect<Shows>(reruns.run_each(sets.size(), plan_at, &Rerun::shows_same_effect),
-                                   [](const Rerun& each) {
+        return sim::collect<Shows>(reruns.run_each(sets.size(), plan_at, is_alike),
+                                   [&](const Rerun& each) {
                                        if (!each.has_verdict) return Shows::kUnknown;
-                                       return each.shows_same_effect ? Shows::kYes : Shows::kNo;
+                                       return is_alike(each) ? Shows::kYes : Shows::kNo;
                                    });
     });
+}
+
+/// Chance can produce an effect of the same size elsewhere, but it cannot replace a fault that has
+/// created the harmed partitions.
+bool is_replaced_by_chance(const Rerun& rerun) {
+    return rerun.shows_same_effect && rerun.has_harmed_partitions;
 }
 
 /// Returns true if the plan has the effect with each of the first other timings.
@@ -29,21 +36,18 @@ bool recurs(const Plan& plan, std::size_t timings, Reruns& reruns) {
 
 std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan, Reruns reruns) {
     constexpr std::uint64_t kOtherTimings = 2, kTimingsOfRareEffect = 8;
-    auto [faults, is_minimal] = minimise_by_reruns(plan, faults_by_time(plan), reruns);
+    auto [faults, is_minimal] =
+        minimise_by_reruns(plan, faults_by_time(plan), reruns, &Rerun::shows_same_effect);
     if (!is_minimal) return std::nullopt;
     // Even a harmless fault changes the timing of all later events, and the effect of another fault
     // may depend on that timing. Such a fault is not needed if chance can replace it.
     for (std::uint64_t number = 1; number <= kTimingsOfRareEffect && faults.size() > 1; ++number) {
         if (number == kOtherTimings + 1 && recurs(with_only(plan, faults), kOtherTimings, reruns))
             break;
-        auto fewer = minimise_by_reruns(reruns.with_other_timing(plan, number), faults, reruns);
+        auto fewer = minimise_by_reruns(reruns.with_other_timing(plan, number), faults, reruns,
+                                        is_replaced_by_chance);
         // The first search has shown that this very run needs a fault.
-        if (fewer.faults.empty() || fewer.faults.size() == faults.size()) continue;
-        // A fault that turns a rare effect into a regular one is not harmless.
-        if (!recurs(with_only(plan, fewer.faults), kOtherTimings, reruns) &&
-            recurs(with_only(plan, faults), kTimingsOfRareEffect, reruns))
-            break;
-        faults = std::move(fewer.faults);
+        if (!fewer.faults.empty()) faults = std::move(fewer.faults);
     }
     std::ranges::sort(faults);
     return sim::collect<std::int64_t>(

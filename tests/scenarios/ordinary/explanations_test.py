@@ -295,6 +295,10 @@ class NeededFaults(ExplanationTest):
         self.explain("another_loss", "--max-rerun-events=100000")
         self.assertEqual(self.verdict["needed_faults"], [0])
 
+    def test_skips_in_the_old_partitions_do_not_replace_those_in_added_ones(self):
+        self.explain("skips_in_added_partitions")
+        self.assertEqual(self.verdict["needed_faults"], [0, 1])
+
     def test_one_of_two_equal_faults_is_needed(self):
         self.explain("two_cuts")
         self.assertEqual(self.verdict["needed_faults"], [0, 2])

@@ -68,6 +68,13 @@ ActivityNote ClientActivity::on_request(RequestOrigin origin, ClientRequest requ
     return note;
 }
 
+std::string ClientActivity::process_of(const RequestOrigin& origin) const {
+    for (const auto& [process, copy] : services_) {
+        if (copy == origin.copy) return process;
+    }
+    return origin.copy > 0 ? fmt::format("app-{}", origin.copy) : "";
+}
+
 void ClientActivity::on_step(std::int32_t copy, RequestApi api) {
     steps_[api] += 1;
     const auto [last, is_first] = last_step_.try_emplace(copy, api);
@@ -203,8 +210,8 @@ bool ClientActivity::serves_needs(const ObservedCluster& status) const {
 }
 
 void ClientActivity::observe(const ObservedCluster& cluster, sim::Instant now) {
-    if (cluster.is_polled) reading_.on_polled(cluster, moment(now));
-    std::vector<UnfinishedWork> all = reading_.observe(cluster, moment(now));
+    if (cluster.is_polled) reading_.on_polled(cluster, now);
+    std::vector<UnfinishedWork> all = reading_.observe(cluster, now);
     for (const auto& [client, producer] : producers_) {
         if (producer.retry) all.push_back(*producer.retry);
     }

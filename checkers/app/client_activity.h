@@ -45,6 +45,9 @@ public:
     }
     /// Makes the requests with this RequestOrigin::copy belong to the process of a service.
     void add_service(const std::string& process, std::int32_t copy) { services_[process] = copy; }
+    /// Returns the process of the application or of the service that has sent a request. Returns an
+    /// empty string if Assize has not started the sender.
+    std::string process_of(const RequestOrigin& origin) const;
     /// Returns true if a client has sent a request that belongs to an offset commit.
     bool has_tried_commit() const { return has_tried_commit_; }
     /// Passes the unfinished work of the clients and the health of the cluster to the progress

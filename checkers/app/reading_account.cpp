@@ -13,6 +13,8 @@ namespace {
 
 /// A reader no longer counts as looping if it has not returned to an earlier offset for this long.
 constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
+/// Kafka Streams commits every 30 s, which is the longest default interval of the usual clients.
+constexpr sim::Duration kOrdinaryCommitPause = sim::Duration::seconds(35);
 
 std::pair<std::int32_t, std::string> joiner_of(const RequestOrigin& origin) {
     return {origin.copy, origin.copy > 0 ? "" : origin.client};
@@ -91,7 +93,10 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         summary.max_members = std::max(summary.max_members, summary.members);
         summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
     } else if (const auto* left = of_real(event.as<model::GroupMemberRemoved>())) {
-        group->members.erase(std::string(left->member));
+        const auto member = group->members.extract(std::string(left->member));
+        if (Joiner* joiner =
+                member ? sim::lookup(group->joiners, joiner_of(member.mapped())) : nullptr)
+            joiner->seen.event = event.id;
     } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
         const std::string partition(commit->partition);
         // Decide whether the group's own consumers made the commit. A commit without a member id
@@ -138,7 +143,7 @@ void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& tra
     }
 }
 
-void ReadingAccount::on_polled(const ObservedCluster& cluster, Moment now) {
+void ReadingAccount::on_polled(const ObservedCluster& cluster, sim::Instant now) {
     for (const TopicStatus& topic : cluster.topics) {
         for (const PartitionStatus& each : topic.partitions) {
             if (each.log_start <= model::Offset(0)) continue;
@@ -156,7 +161,7 @@ void ReadingAccount::on_polled(const ObservedCluster& cluster, Moment now) {
         for (const GroupOffset& each : status.offsets) {
             const std::int64_t offset = each.committed.value();
             if (std::exchange(group->summary.committed[to_string(each.partition)], offset) < offset)
-                group->advanced = now;
+                group->advanced = {now};
         }
     }
 }
@@ -225,12 +230,13 @@ OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& 
 
 // --- Unfinished work.
 
-std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& cluster, Moment now) {
+std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& cluster,
+                                                    sim::Instant now) {
     std::vector<UnfinishedWork> all;
     for (const auto& [name, partition] : partitions_) {
         for (const auto& [client, reader] : partition.readers) {
             if (!reader.repeated || !reader.went_back) continue;
-            if (now.at - reader.repeated->at > kRepeatPause) continue;
+            if (now - reader.repeated->at > kRepeatPause) continue;
             all.push_back(
                 {.what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
                  .key = fmt::format("loop {} {}", reader.origin.socket, name),
@@ -254,8 +260,31 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& clust
         for (UnfinishedWork& work : absent_members(*group, status, now))
             all.push_back(std::move(work));
         if (auto work = missing_owner(*group, status, cluster)) all.push_back(std::move(*work));
+        measure_commit_pause(*group, status, now);
     }
     return all;
+}
+
+/// A library fetches ahead, so only the commits show that the application itself is held up.
+void ReadingAccount::measure_commit_pause(Group& group, const GroupStatus& status,
+                                          sim::Instant now) const {
+    const auto has_uncommitted = [&](const model::TopicPartition& partition) {
+        const std::string name = to_string(partition);
+        return std::ranges::any_of(readers_of(group, name), [&](const Reader* reader) {
+            const auto& fetched = reader->fetched.ranges();
+            if (fetched.empty() || !group.joiners.contains(joiner_of(reader->origin))) return false;
+            const auto from = sim::value_or(group.summary.committed, name, fetched.begin()->first);
+            return has_records(name, from, reader->position);
+        });
+    };
+    const auto is_behind = [&](const MemberStatus& member) {
+        return std::ranges::any_of(member.assignment, has_uncommitted);
+    };
+    if (status.state != "Stable" || std::ranges::none_of(status.members, is_behind))
+        return group.uncommitted_since.reset();
+    group.uncommitted_since = std::max(group.uncommitted_since.value_or(now), group.advanced.at);
+    group.longest_commit_pause =
+        std::max(group.longest_commit_pause, now - *group.uncommitted_since);
 }
 
 bool ReadingAccount::has_records(const std::string& partition, std::int64_t from,
@@ -271,12 +300,12 @@ bool ReadingAccount::has_records(const std::string& partition, std::int64_t from
 /// must do so. A client that left by itself may have unsubscribed on purpose. It must return only
 /// if it left records behind in an empty group, and it is in doubt if it left after a fault.
 std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group, const GroupStatus& status,
-                                                           Moment now) const {
+                                                           sim::Instant now) const {
     for (const MemberStatus& member : status.members) {
         const auto known = group.members.find(member.id);
         if (known == group.members.end()) continue;
         const auto joiner = group.joiners.find(joiner_of(known->second));
-        if (joiner != group.joiners.end()) joiner->second.seen = now;
+        if (joiner != group.joiners.end()) joiner->second.seen = {now};
     }
     const bool is_abandoned =
         status.members.empty() && std::ranges::any_of(status.offsets, [&](const GroupOffset& each) {
@@ -286,7 +315,7 @@ std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group, const G
     std::vector<UnfinishedWork> all;
     for (const auto& [client, joiner] : group.joiners) {
         const bool has_left = joiner.wish == Wish::kLeave;
-        if (joiner.seen.at == now.at || (has_left && !is_abandoned && !progress_.has_seen_fault()))
+        if (joiner.seen.at == now || (has_left && !is_abandoned && !progress_.has_seen_fault()))
             continue;
         all.push_back(
             {.what = fmt::format("{} group {}, and did not join it again",
@@ -402,6 +431,14 @@ std::vector<ClientWarning> ReadingAccount::warnings() const {
                            fmt::format("group {} committed offsets past {} record{} that it "
                                        "never fetched, from {} on",
                                        name, records, records == 1 ? "" : "s", first)});
+        }
+        // An application that never commits may store its offsets elsewhere.
+        if (group.longest_commit_pause > kOrdinaryCommitPause && !group.summary.committed.empty()) {
+            all.push_back(
+                {"commit_pause", name, 0,
+                 fmt::format("the committed offsets of group {} did not advance for {} "
+                             "s, although it had fetched further records",
+                             name, group.longest_commit_pause / sim::Duration::seconds(1))});
         }
         if (group.commits_beside == 0 || group.commits_in_transactions) continue;
         all.push_back({"commit_beside_transaction", name, 0,

@@ -38,11 +38,11 @@ public:
     void on_event(const sim::Event& event, const sim::Trace& trace);
     /// Takes the commits and the log start offsets from the status of real nodes, which emit no
     /// events. Must be called before observe().
-    void on_polled(const ObservedCluster& cluster, Moment now);
+    void on_polled(const ObservedCluster& cluster, sim::Instant now);
 
     /// Records the members and the lag of the groups, and returns the work that the consuming
     /// clients have not finished.
-    std::vector<UnfinishedWork> observe(const ObservedCluster& cluster, Moment now);
+    std::vector<UnfinishedWork> observe(const ObservedCluster& cluster, sim::Instant now);
 
     std::set<std::string> groups_of(const RequestOrigin& origin) const {
         return sim::value_or(groups_of_, Client(origin.copy, origin.client),
@@ -83,7 +83,8 @@ private:
     struct Joiner {
         RequestOrigin origin = {};
         Wish wish = Wish::kJoin;
-        Moment seen = {};  // The last time at which the client was a member.
+        /// The last time at which the client was a member, and the event that has removed it since.
+        Moment seen = {};
     };
     struct Group {
         RealGroup summary;
@@ -102,6 +103,9 @@ private:
         /// may replace its consumer.
         std::map<Client, Joiner> joiners = {};
         std::set<std::string> owned = {};  // The partitions that have ever had an owner.
+        /// Since when a running member has had records that it has fetched but not committed.
+        std::optional<sim::Instant> uncommitted_since = {};
+        sim::Duration longest_commit_pause = sim::Duration::zero();
     };
     struct Writes {
         sim::Instant last = sim::Instant::origin();
@@ -120,7 +124,8 @@ private:
                                           const ObservedCluster& cluster) const;
     bool has_records(const std::string& partition, std::int64_t from, std::int64_t end) const;
     std::vector<UnfinishedWork> absent_members(Group& group, const GroupStatus& status,
-                                               Moment now) const;
+                                               sim::Instant now) const;
+    void measure_commit_pause(Group& group, const GroupStatus& status, sim::Instant now) const;
     std::optional<UnfinishedWork> missing_owner(Group& group, const GroupStatus& status,
                                                 const ObservedCluster& cluster) const;
 

@@ -49,7 +49,7 @@ struct RealTransactions {
 
 /// A pattern of requests that often indicates a bug in the application, but can be intentional.
 struct ClientWarning {
-    std::string kind;  // "commit_unfetched" or "commit_beside_transaction".
+    std::string kind;  // "commit_unfetched", "commit_pause" or "commit_beside_transaction".
     std::string group;
     std::int64_t records = 0;  // The number of records that were definitely affected.
     std::string text = {};

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -58,6 +59,9 @@ struct ProducerSetup {
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real
     /// client, because its requests do not show the other settings.
     bool is_real = false;
+    /// The process of the application or of the service that runs a real producer, by the time from
+    /// which it does so. Several processes can share a transactional id.
+    std::map<sim::Instant, std::string> runs_in = {};
 
     bool operator==(const ProducerSetup&) const = default;
 };
@@ -241,6 +245,12 @@ struct RunConfig {
     /// The calendar date at which the run starts, as the time since 1 January 2026.
     sim::Duration date_shift = sim::Duration::zero();
     bool has_real_clients = false;  // Real clients emit no events about their groups.
+    /// A member of a group that belongs to a process of the application or to a service.
+    struct RealMember {
+        std::string process;
+        sim::Instant since;  // The time of its first request.
+    };
+    std::map<std::string, RealMember> real_members = {};  // By member id.
     /// False if the checkers may use only the events that can be observed on real nodes. See
     /// without_nodes.h.
     bool sees_nodes = true;

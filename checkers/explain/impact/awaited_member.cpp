@@ -40,8 +40,9 @@ OutageCause why_member_is_awaited(const std::string& group, const std::string& o
     const auto& [run, times, faults, outages, replaced_leaders] = evidence;
     const ConsumerSetup* consumer = run.setup().consumer(owner);
     const Outages::Group known = outages.group(group);
-    const bool has_expired = std::ranges::any_of(
-        known.expirations, [&](sim::Instant at) { return span.from < at && at <= span.to; });
+    const bool has_expired = std::ranges::any_of(known.expirations, [&](const auto& each) {
+        return span.from < each.at && each.at <= span.to;
+    });
     if (!consumer || !consumer->membership)
         return absence ? cause_by(*absence) : OutageCause{"its members changed"};
     const MembershipSetup& member = *consumer->membership;

@@ -394,14 +394,14 @@ private:
     /// The events do not show the assignments of a real group, but they show an expired session.
     void find_waits_for_real_members() {
         for (const auto& [group, known] : outages.groups()) {
-            const auto is_member = [&](const ConsumerSetup& each) {
-                return each.membership && each.membership->group == group;
-            };
-            if (std::ranges::any_of(setup_.consumers, is_member)) continue;
-            for (const auto& [span, process, expiration] : known.expired_after_stops) {
+            for (const auto& [at, expiration, id] : known.expirations) {
+                const RunConfig::RealMember* member = sim::lookup(setup_.real_members, id);
+                if (!member) continue;
+                const TimeSpan span{times.stopped_since(member->process, {member->since, at}), at};
+                if (span.from == at) continue;
                 add(Kind::kDeadMember, group, span,
                     fmt::format("group {} still counted the stopped {} as a member", group,
-                                process),
+                                member->process),
                     {.text = "a member is removed only when its session timeout has passed",
                      .events = {expiration}},
                     "", kNoticedWait);
@@ -418,12 +418,13 @@ private:
         const Outages::Partition* known = outages.find(partition);
         if (!known || !owner || !owner->membership) return;
         const sim::Instant until = times.of(first.assigned);
-        const std::vector<sim::Instant> expirations = outages.group(group).expirations;
-        const auto expired = std::ranges::lower_bound(expirations, until - kOrdinaryWait);
+        const auto expirations = outages.group(group).expirations;
+        const auto expired = std::ranges::lower_bound(expirations, until - kOrdinaryWait, {},
+                                                      &Outages::Group::Expiration::at);
         const auto* absence = times.absence_of(owner->name, {until - kOrdinaryWait, until});
         TimeSpan span{absence ? absence->span.from : until, until};
-        if (expired != expirations.end() && *expired <= until) {
-            span.from = *expired - owner->membership->session_timeout;
+        if (expired != expirations.end() && expired->at <= until) {
+            span.from = expired->at - owner->membership->session_timeout;
             absence = nullptr;
         }
         span.from = std::max(span.from, known->states.front().since);

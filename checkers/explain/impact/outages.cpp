@@ -230,30 +230,19 @@ void Outages::on_group(const Events& event) {
         if (changed->members == 0 || changed->generation <= group.generation) return;
         group.generation = changed->generation;
         group.generations += 1;
-        group.app_stop.reset();
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>();
                loaded && loaded->groups != 0) {
         coordinators_[std::string(loaded->partition)].push_back(
             {event.at, event.id, std::string(run_.trace().name(event.emitter->process))});
     } else if (removed && removed->reason == model::MemberRemoval::kSessionExpired) {
-        Group& group = groups_[std::string(removed->group)];
-        group.expirations.push_back(event.at);
-        if (const auto stop = std::exchange(group.app_stop, std::nullopt))
-            group.expired_after_stops.push_back(
-                {{stop->span.from, event.at}, stop->process, event.id});
+        groups_[std::string(removed->group)].expirations.push_back(
+            {event.at, event.id, std::string(removed->member)});
     }
 }
 
 void Outages::on_process(const Events& event) {
     const sim::ProcessId process = event.emitter->process;
     if (event.as<sim::ProcessStarted>()) return;
-    if (const std::string_view name = run_.trace().name(process);
-        model::role_of_process(name) == model::ProcessRole::kApplication &&
-        !event.as<sim::ProcessResumed>()) {
-        for (auto& [id, group] : groups_) {
-            if (!group.app_stop) group.app_stop = {{event.at, event.at}, std::string(name)};
-        }
-    }
     for (auto& [name_id, partition] : partitions_) {
         if (!partition.leaders.contains(process)) continue;
         if (event.as<sim::ProcessDied>()) partition.leaders.erase(process);

@@ -97,17 +97,13 @@ public:
     struct Group {
         std::int32_t generation = 0;   // The highest generation that had members.
         std::int64_t generations = 0;  // The number of generations that had members.
-        /// The times at which the session of a member expired.
-        std::vector<sim::Instant> expirations = {};
-        /// The first crash, exit or pause of a real application since the last generation.
-        struct AppStop {
-            TimeSpan span;
-            std::string process;
-            sim::EventId expiration{0};
+        /// The end of the session of a member that has sent no heartbeat.
+        struct Expiration {
+            sim::Instant at;
+            sim::EventId event;
+            std::string member;
         };
-        std::optional<AppStop> app_stop = std::nullopt;
-        /// Each span lasts from such a stop to the expiry of a member's session.
-        std::vector<AppStop> expired_after_stops = {};
+        std::vector<Expiration> expirations = {};
     };
 
     /// A broker's start as the coordinator of the groups in a partition of __consumer_offsets.

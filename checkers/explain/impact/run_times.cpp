@@ -168,12 +168,25 @@ sim::Instant RunTimes::death_of(std::string_view process, sim::Instant from) con
     return next == deaths.end() ? run_.now() : next->at;
 }
 
+sim::Instant RunTimes::death_of_producer(const std::string& name, sim::Instant from) const {
+    const ProducerSetup* producer =
+        run_.setup().has_real_clients ? run_.setup().producer(name) : nullptr;
+    if (!producer) return death_of(name, from);
+    const auto next = producer->runs_in.upper_bound(from);
+    return death_of(next == producer->runs_in.begin() ? name : std::prev(next)->second, from);
+}
+
 const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan span) const {
     const auto found = processes_.find(process);
     if (found == processes_.end() || found->second.absences.empty()) return nullptr;
     const auto shared = [&](const Absence& each) { return overlap(each.span, span); };
     const Absence& longest = *std::ranges::max_element(found->second.absences, {}, shared);
     return shared(longest) > sim::Duration::zero() ? &longest : nullptr;
+}
+
+sim::Instant RunTimes::stopped_since(std::string_view process, TimeSpan span) const {
+    const Absence* last = absence_of(process, {span.to - sim::Duration::nanoseconds(1), span.to});
+    return std::min(death_of(process, span.from), last ? last->span.from : span.to);
 }
 
 bool RunTimes::was_mostly_absent(std::string_view process, TimeSpan span) const {

@@ -63,6 +63,9 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     exchange.header = *header;
     exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket},
                                          content_of(sent), simulation_.now());
+    if (!exchange.note.member.empty() && exchange.note.origin.copy > 0)
+        setup_.real_members.try_emplace(
+            exchange.note.member, activity_.process_of(exchange.note.origin), simulation_.now());
     if (const auto hello = sent.as<wire::ApiVersionsRequest>())
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);
@@ -109,6 +112,7 @@ Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceReq
         if (!records) continue;
         ObservedProducer* producer = producer_of(exchange, request, batch);
         if (!producer) return sim::Failure(DropReason::kTooManyClients);
+        note_process_of(*producer, exchange.note.origin);
         const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());
         const auto bytes = frame.subspan(at, batch.size_bytes());
         exchange.attempts.push_back(
@@ -143,6 +147,17 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                 .is_real = true});
     known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
     return known;
+}
+
+void Recorder::note_process_of(const ObservedProducer& producer,
+                               const checkers::app::RequestOrigin& origin) {
+    if (origin.copy == 0) return;
+    auto& runs_in =
+        sim::find_by(setup_.producers, producer.setup().name, &checkers::ProducerSetup::name)
+            ->runs_in;
+    std::string process = activity_.process_of(origin);
+    if (runs_in.empty() || runs_in.rbegin()->second != process)
+        runs_in[simulation_.now()] = std::move(process);
 }
 
 void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {

@@ -102,6 +102,8 @@ private:
     ObservedProducer* producer_of(const Exchange& exchange,
                                   const model::wire::ProduceRequest& request,
                                   const model::wire::RecordBatchView& batch);
+    void note_process_of(const ObservedProducer& producer,
+                         const checkers::app::RequestOrigin& origin);
     void on_produced(const Exchange& exchange, const real::ResponseFrame& frame);
     void on_fetch(Exchange& exchange, const real::RequestFrame& frame);
     void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,

@@ -123,9 +123,7 @@ const AppHistory::Content* AppHistory::content_of(std::string_view producer,
 }
 
 const AppHistory::Listing& AppHistory::listing(std::int32_t number) const {
-    static const Listing kNeverRun;
-    const Listing* found = sim::lookup(listings_, number);
-    return found ? *found : kNeverRun;
+    return sim::value_or_empty(listings_, number);
 }
 
 const AppHistory::CommandEnd* AppHistory::end_of(model::AppCommand command) const {

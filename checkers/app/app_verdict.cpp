@@ -175,12 +175,9 @@ ImpactTotal impact_on_delivery(const Side& side, const DeliveryRule& delivery,
                                  : fmt::format(fmt::runtime(side.what_in_topic), delivery.to);
     const bool has_more = side.in_topic == Impact::kRepeated && sum.extra_copies > sum.repeated;
     const std::string copies = has_more ? fmt::format(" ({} extra copies)", sum.extra_copies) : "";
-    // Without a fault, an input that has no output was passed over, as a filter does.
-    const bool is_passed_over = side.in_topic == Impact::kLost && delivery.reads_topic() &&
-                                traffic.history.faults().empty() &&
-                                traffic.history.stops().empty() &&
-                                found.first_lost->outputs.empty();
-    return {.impact = delivery.to.empty() || is_passed_over ? side.in_group : side.in_topic,
+    const bool is_skipped =
+        side.in_topic == Impact::kLost && is_passed_over(*found.first_lost, delivery, traffic);
+    return {.impact = delivery.to.empty() || is_skipped ? side.in_group : side.in_topic,
             .records = side.cases(found),
             .of = sum.records + (side.in_topic == Impact::kWrong ? found.aborted : 0),
             .what = records + " " + what + copies};

@@ -419,6 +419,11 @@ Comparison compare(const DeliveryRule& delivery, const std::vector<DeliveryRule>
     return Comparer(delivery, traffic).compare(all);
 }
 
+bool is_passed_over(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic) {
+    return delivery.reads_topic() && traffic.history.faults().empty() &&
+           traffic.history.stops().empty() && std::ranges::all_of(lost.outputs, was_readable);
+}
+
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
     const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
         if (!each.send.known() || traffic.breach_of(each)) return false;

@@ -49,4 +49,8 @@ Comparison compare(const DeliveryRule& delivery, const std::vector<DeliveryRule>
 /// the case has no such output, or if a breach of client.protocol caused the loss.
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic);
 
+/// Returns true if the application has passed over an input although nothing went wrong: the run
+/// had no fault, and no output of the input has failed. A filter does this on purpose.
+bool is_passed_over(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic);
+
 }  // namespace assize::checkers::app

@@ -33,8 +33,9 @@ std::string introduce(const Case& one, const DeliveryRule& delivery, const Traff
 }
 
 /// Requires: The application has fetched the input.
-std::string why_not_stored(const Item& input, const DeliveryRule& delivery, const Traffic& traffic,
+std::string why_not_stored(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,
                            PropertyVerdict& verdict) {
+    const Item& input = lost.input;
     const AppHistory& history = traffic.history;
     const sim::EventId commit = traffic.first_commit_past(input, traffic.groups_of(delivery));
     const std::vector<Fetch> fetches = traffic.fetches_of(input);
@@ -48,8 +49,7 @@ std::string why_not_stored(const Item& input, const DeliveryRule& delivery, cons
         return fmt::format("the application fetched it, {}and never stored it",
                            then.empty() ? "" : then + ", ");
     }
-    if (history.faults().empty() && history.stops().empty())
-        return std::string(kPassedWithoutFault);
+    if (is_passed_over(lost, delivery, traffic)) return why_passed_over(lost);
     if (const std::string then = add_disturbances(history, fetch, commit, verdict); !then.empty()) {
         return fmt::format(
             "{}, and the offset was then committed without the result: repeat a failed write, and "
@@ -80,6 +80,15 @@ std::string why_not_sent(const Case& lost, const DeliveryRule& delivery, const T
 }
 
 }  // namespace
+
+std::string why_passed_over(const Case& lost) {
+    return fmt::format(
+        "{}, although there was no fault. If the application {} on purpose, replace the delivery "
+        "with an [[app.result]]",
+        lost.outputs.empty() ? "the application committed its offset without a result"
+                             : "an identity is in the output less often than in the input",
+        lost.outputs.empty() ? "filters records" : "removes duplicates");
+}
 
 void add_steps_of(const AppHistory::Stop& stop, PropertyVerdict& verdict) {
     verdict.witness.push_back({stop.last_message, "its last command"});
@@ -118,9 +127,8 @@ std::string tell_listed_loss(const Case& lost, const DeliveryRule& delivery, con
     verdict.expected =
         fmt::format("{} in {} at least once", identity_of_case(lost, traffic), delivery.to);
     verdict.observed = "it is missing at the end";
-    std::string cause = delivery.reads_topic()
-                            ? why_not_stored(lost.input, delivery, traffic, verdict)
-                            : why_not_sent(lost, delivery, traffic, verdict);
+    std::string cause = delivery.reads_topic() ? why_not_stored(lost, delivery, traffic, verdict)
+                                               : why_not_sent(lost, delivery, traffic, verdict);
     keep_few(verdict.witness);
     return cause;
 }

@@ -5,16 +5,14 @@
 // happened to the application and to its services while the record was on its way.
 
 #include <string>
-#include <string_view>
 
 #include "checkers/app/comparison.h"
 #include "checkers/verdict.h"
 
 namespace assize::checkers::app {
 
-inline constexpr std::string_view kPassedWithoutFault =
-    "the application committed its offset without a result, although there was no fault. If it "
-    "filters records on purpose, replace the delivery with an [[app.result]]";
+/// Returns the cause of a loss for which is_passed_over() holds.
+std::string why_passed_over(const Case& lost);
 
 /// See tell_loss() and tell_repeat() in story.h.
 std::string tell_listed_loss(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,

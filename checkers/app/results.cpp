@@ -238,7 +238,7 @@ void check_exit_of_check(const Traffic& traffic, OutsideEvidence& outside) {
     description.summary = failure_in_words("the check " + check, end);
     // The shell gives these two exit codes if it cannot start the check.
     if (!end || !end->status || end->status == 126 || end->status == 127)
-        return add_doubt(findings, failure_in_words("the check " + check, end));
+        return add_doubt(findings, description.summary);
     description.expected = "the exit code 0";
     description.observed = fmt::format("the exit code {}", *end->status);
     description.responsible = {Party::kUnknown, "only the check knows what is wrong"};

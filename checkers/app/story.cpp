@@ -322,7 +322,7 @@ private:
                                stop ? "then " + stop->what : "stayed");
         }
         constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
-        if (!stop && traffic_.history.faults().empty()) return std::string(kPassedWithoutFault);
+        if (is_passed_over(case_, delivery_, traffic_)) return why_passed_over(case_);
         if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
         add_resumption(stop->moment.event, "goes on past it");
         const std::string advice = unless_it_waits(
@@ -543,9 +543,15 @@ std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traf
     // A loss in the cluster and a record that was never fetched do not depend on the commands.
     const bool is_in_kafka = lost_by_cluster(lost, traffic) ||
                              (delivery.reads_topic() && traffic.fetches_of(lost.input).empty());
-    if (delivery.has_listing() && !is_in_kafka)
-        return tell_listed_loss(lost, delivery, traffic, verdict);
-    return Story(lost, delivery, traffic, verdict).tell_loss();
+    const std::string cause = delivery.has_listing() && !is_in_kafka
+                                  ? tell_listed_loss(lost, delivery, traffic, verdict)
+                                  : Story(lost, delivery, traffic, verdict).tell_loss();
+    if (is_in_kafka || is_passed_over(lost, delivery, traffic) ||
+        !sim::find_by(lost.outputs, Presence::kPresent, &Item::presence))
+        return cause;
+    return cause +
+           ". Its identity is in the output, but less often than in the input, so the application "
+           "may also remove duplicates on purpose";
 }
 
 std::string tell_repeat(const Case& repeated, const DeliveryRule& delivery, const Traffic& traffic,

@@ -56,6 +56,7 @@ private:
     bool start_next();
     Plan plan_for(std::uint64_t job, sim::Duration time);
     bool has_enough_kinds() const;
+    void on_end_of_search(const std::shared_ptr<HuntedSession>& session);
     void add(const std::shared_ptr<HuntedSession>& session);
     void describe(std::size_t kind, const TriedPlan& tried);
     void shrink(std::size_t kind, const std::shared_ptr<HuntedSession>& session);
@@ -91,6 +92,8 @@ private:
     /// is an index in HuntResult::kinds.
     std::map<std::size_t, std::shared_ptr<HuntedSession>> unshrunk_;
     std::map<std::size_t, int> shrinks_;
+    /// The sessions whose plans are running again without the errors that excuse them, by job.
+    std::map<std::uint64_t, std::shared_ptr<HuntedSession>> excused_;
     /// The sessions of HuntResult::examples, with the same keys.
     std::map<std::string, std::shared_ptr<HuntedSession>> examples_;
     /// The plan that the report shows for each kind of failure. The key is an index in
@@ -218,7 +221,7 @@ void ApplicationHunt::search() {
     const auto is_paused = [this] {
         return has_to_stop() || has_enough_kinds() || !unshrunk_.empty();
     };
-    const auto on_end = [this](const auto& session) { add(session); };
+    const auto on_end = [this](const auto& session) { on_end_of_search(session); };
     while (true) {
         run_jobs(pool_, [this] { return start_next(); }, on_end, is_paused);
         if (has_to_stop() || unshrunk_.empty()) return;
@@ -257,6 +260,24 @@ Plan ApplicationHunt::plan_for(std::uint64_t job, sim::Duration time) {
 
 bool ApplicationHunt::has_enough_kinds() const {
     return hunt_.limits.kinds && findings_.new_kinds() >= *hunt_.limits.kinds;
+}
+
+/// An error at which an application may give up excuses it only if it gets stuck because of that
+/// error. A second session without such errors shows whether that is so.
+void ApplicationHunt::on_end_of_search(const std::shared_ptr<HuntedSession>& session) {
+    if (const auto first = excused_.extract(session->job)) {
+        ++result().repeated;
+        return add(outcome_of(*session, hunt_.of_run).failures.empty() ? first.mapped() : session);
+    }
+    if (!may_have_given_up(*session) || !outcome_of(*session, hunt_.of_run).failures.empty())
+        return add(session);
+    Plan plan = effective_plan(*session);
+    for (std::size_t i = plan.faults.size(); i-- > 0;) {
+        if (may_stop_application(plan.faults[i])) remove_from_chain(plan, i);
+    }
+    if (plan.faults.empty()) return add(session);
+    excused_[session->job] = session;
+    start(session->job, std::move(plan));
 }
 
 void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
@@ -377,7 +398,7 @@ void ApplicationHunt::try_plans(std::vector<TriedPlan>& plans, int tries,
         return true;
     };
     const auto on_end = [&](const std::shared_ptr<HuntedSession>& session) {
-        if (session->job < kFirstTrialJob) return add(session);
+        if (session->job < kFirstTrialJob) return on_end_of_search(session);
         TriedPlan& tried = plans[session->job - kFirstTrialJob];
         ++ended;
         ++result().repeated;

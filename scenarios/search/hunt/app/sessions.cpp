@@ -188,14 +188,12 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
         return signature_in(session, each.name);
     });
-    const bool may_give_up =
-        std::ranges::any_of(effective_plan(session).faults, may_stop_application);
     std::erase_if(outcome.failures, [&](const Failure& each) {
         if (is_about_application(each.property) && !outcome.caveats.empty()) {
             outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
             return true;
         }
-        if (each.property != "app.progress" || !may_give_up) return false;
+        if (each.property != "app.progress" || !may_have_given_up(session)) return false;
         outcome.why = "no progress after an error at which an application may give up";
         return true;
     });
@@ -222,6 +220,13 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
         outcome.ending = kHeld;
     }
     return outcome;
+}
+
+bool may_have_given_up(const HuntedSession& session) {
+    const checkers::PropertyVerdict* progress =
+        session.summary ? session.summary->verdict.find(checkers::Property::kAppProgress) : nullptr;
+    return progress && progress->has_violation() &&
+           std::ranges::any_of(effective_plan(session).faults, may_stop_application);
 }
 
 Plan effective_plan(const HuntedSession& session) {

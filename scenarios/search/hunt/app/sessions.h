@@ -103,6 +103,9 @@ private:
 /// A session that was cut off can have failures. Otherwise it is undecided.
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits);
 
+/// Returns true if the application got stuck in a session with an error that allows it to give up.
+bool may_have_given_up(const HuntedSession& session);
+
 /// Returns the session's plan without the faults that had no effect.
 Plan effective_plan(const HuntedSession& session);
 

@@ -1,3 +1,6 @@
+import static org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler
+        .StreamThreadExceptionResponse.REPLACE_THREAD;
+
 import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
@@ -31,6 +34,8 @@ public class Count {
                 .to("counts", Produced.with(Serdes.String(), Serdes.String()));
 
         var streams = new KafkaStreams(builder.build(), config);
+        // By default, an error that Kafka Streams does not expect ends the application.
+        streams.setUncaughtExceptionHandler(error -> REPLACE_THREAD);
         Runtime.getRuntime().addShutdownHook(new Thread(streams::close));
         streams.start();
     }

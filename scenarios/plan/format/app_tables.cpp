@@ -148,6 +148,8 @@ void validate_start_offset(ParseContext& context, const Entry& entry) {
 void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
     context.validate_later(location, [topic](const Scenario& scenario) -> std::string {
         if (scenario.app->identity.contains(topic)) return "";
+        if (!model::metadata::is_valid_topic_name(topic))
+            return R"(expected the name of a topic, or a command such as { command = "psql ..." })";
         const std::vector<std::string> known = sim::keys_of(scenario.app->identity);
         return fmt::format(R"(the records of '{0}' have no identity{1}; add one to [app], such )"
                            R"(as identity = {{ "{0}" = "value" }})",
@@ -262,12 +264,20 @@ Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>) {
         "port", "the TCP port on which the program listens", Presence::kRequired)};
 }
 
+struct ServiceKindCodec : WordCodec<ServiceKind, kServiceKindWords> {
+    static std::optional<ServiceKind> read(ParseContext& context, const Value& value) {
+        if (!value.text() || sim::contains(kServiceKindWords, *value.text()))
+            return EnumCodec::read(context, value);
+        return context.expect(value, R"("postgres", or a 'command' instead of 'kind')");
+    }
+};
+
 Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
     using S = ServicePlan;
     return {
         field<&S::name, TextCodec>("name", "its name, which faults use as a target",
                                    Presence::kRequired),
-        field<&S::kind, WordCodec<ServiceKind, kServiceKindWords>>(
+        field<&S::kind, ServiceKindCodec>(
             "kind", R"("postgres" starts the installed PostgreSQL with an empty database)"),
         field<&S::command, ShellCommandCodec>(
             "command", "instead of 'kind': a command that stays in the foreground"),

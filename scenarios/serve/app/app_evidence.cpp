@@ -170,8 +170,10 @@ bool AppEvidence::may_lack_result(std::size_t index,
     });
 }
 
-/// A long row of a result keeps its first column, which may be its key (see record_of_line()). A
-/// line of a delivery is an identity, so it must have the same form as that of a record.
+/// Returns the form in which events show a line of a listing. Long lines are shortened. In a
+/// result, the first column is shortened separately, because it may be the key (see
+/// record_of_line()). In a delivery, the line is shortened as a whole, because it must equal the
+/// identity of a record.
 std::string AppEvidence::printable_line(std::int32_t listing, std::string_view line) const {
     const bool is_identity = std::ranges::any_of(setup_.deliveries, [&](const auto& each) {
         return each.from_listing == listing || each.to_listing == listing;

@@ -76,7 +76,7 @@ public:
     const std::vector<RunError>& errors() const { return errors_; }
 
 private:
-    /// What a batch contributes to the outputs, if it is written.
+    /// The identities and the records of a batch. They become outputs when the batch is written.
     struct Outputs {
         std::vector<std::string> identities;
         std::vector<checkers::ResultRecord> records;

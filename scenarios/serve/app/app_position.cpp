@@ -84,7 +84,7 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
         if (groups.empty() && !(is_wanted(clients, topic.name) && is_written)) continue;
         position.has_input = true;
         if (groups.empty() || !clients.recorder().activity().has_tried_commit())
-            position.ungrouped.insert(topic.name);
+            position.has_ungrouped_input = true;
         for (const monitor::PartitionStatus& partition : topic.partitions) {
             add_partition(position, clients, groups, {topic.name, partition.index}, partition);
         }

@@ -21,9 +21,9 @@ struct AppPosition {
     /// The number of offsets of each input topic, which is an upper bound for its number of
     /// records.
     std::map<std::string, std::int64_t> offsets;
-    /// The input topics whose progress no commits show, because the application has no group or
-    /// has never tried to commit.
-    std::set<std::string> ungrouped;
+    /// True if no commits show the progress in an input topic, because the application has no group
+    /// for it or has never tried to commit.
+    bool has_ungrouped_input = false;
     std::set<std::string> unfinished;  // The input topics that have uncommitted records.
 };
 

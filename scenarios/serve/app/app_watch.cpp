@@ -46,7 +46,10 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     const sim::Instant now = world.simulation().now();
     const bool has_exited = std::ranges::all_of(copies, &AppCopy::is_finished);
     if (now < next_look_ && !has_exited) return std::nullopt;
-    if (!began_) began_ = now;
+    // An application may need its services before it can send its first request.
+    const bool may_await_service =
+        !plan.app->services.empty() && (faults.has_active_fault() || !are_services_ready);
+    if (!began_ || may_await_service) began_ = now;
     if (clients_.requests() == 0 && now - *began_ > source_.patience())
         return Application::input_of({kFailed, false});
 
@@ -98,7 +101,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
                                            kShortestBetweenListings, kLongestBetweenListings);
     wants_listings_ = owed && has_all_input && position.has_fetched && are_services_ready &&
                       now - listed_at_ >= pause;
-    const bool has_commits = position.has_input && position.ungrouped.empty();
+    const bool has_commits = position.has_input && !position.has_ungrouped_input;
     return end_by_state(state, !is_done      ? kQuietBeforeFirstCommit
                                : has_commits ? kQuietAfterCommits
                                              : kQuietWithoutCommits);

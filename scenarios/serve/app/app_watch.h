@@ -57,7 +57,7 @@ private:
 
     const RealClients& clients_;
     const LiveSource& source_;
-    std::optional<sim::Instant> began_;  // The time of the first call of look().
+    std::optional<sim::Instant> began_;  // Since when the first request has been due.
     std::optional<State> last_state_;
     sim::Instant state_since_ = sim::Instant::origin();
     Listings listings_;

@@ -20,7 +20,7 @@ struct CommandSetup {
     os::StandardOutput output;
 };
 
-/// How to start a copy of the user's command, a service or a task.
+/// Describes a program to start: an instance of the application, a service or a task.
 struct ProgramSpec {
     std::string name;  // For example "app-1".
     std::vector<std::string> words;

@@ -1,6 +1,7 @@
 #include "scenarios/serve/gateway/real_clients.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -209,6 +210,11 @@ void RealClients::on_event(const sim::Event& event) {
         state_topics_.emplace(group->group, model::metadata::kOffsetsTopic);
     } else if (const auto* transaction = event.as<model::TransactionStateChanged>()) {
         state_topics_.emplace(transaction->transactional_id, model::metadata::kTransactionsTopic);
+    } else if (const auto* message = event.as<model::ServiceMessage>()) {
+        constexpr std::size_t kMaxNamed = 12;
+        std::set<std::string>& commands = service_commands_[std::string(message->service)];
+        if (commands.size() < kMaxNamed && !message->command.empty())
+            commands.emplace(message->command);
     }
 }
 
@@ -364,6 +370,13 @@ void RealClients::report(RunResult& result) const {
     }
     for (const ObservedConsumer& consumer : recorder_->consumers()) {
         result.stats.records_delivered += consumer.delivered();
+    }
+    if (sim::find_by(result.errors, RunError::Kind::kIdleFault, &RunError::kind)) {
+        for (const auto& [service, commands] : service_commands_) {
+            if (commands.empty()) continue;
+            result.notes.push_back(
+                fmt::format("{} received commands such as {}", service, fmt::join(commands, ", ")));
+        }
     }
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -105,6 +106,8 @@ private:
     FaultDriver* faults_ = nullptr;  // Null after the session.
     std::vector<FaultStatus> last_faults_;
     std::map<std::string, std::string_view, std::less<>> state_topics_;
+    /// The first commands that each service has received. They help to correct an idle fault.
+    std::map<std::string, std::set<std::string>> service_commands_;
     std::unique_ptr<AppEvidence> evidence_;
     std::unique_ptr<Recorder> recorder_;
     std::unique_ptr<Gateway> gateway_;

@@ -4,6 +4,7 @@
 import json
 import os
 import platform
+import re
 import shlex
 import socket
 import subprocess
@@ -199,6 +200,18 @@ guarantee = "exactly-once"
         verdict = self.consume(1, self.redis(6379, crash), self.PUSH.replace("PORT", "6379"))
         self.assertEqual([verdict["deliveries"][0][each] for each in ("once", "repeated")], [19, 1])
 
+    def test_an_application_may_wait_for_its_service_before_its_first_request(self):
+        crash = 'crash = "cache"\nfor = "2m"\nwhen = { service = "cache", request = "RPUSH" }'
+        scenario = self.redis(6379, crash).replace("exactly-once", "at-least-once") + FEED
+        push = self.PUSH.replace("PORT", "6379")
+        self.session(0, scenario, "--virtual-time", "--", DEBIAN_PYTHON, "-c",
+                     f"import socket, time{push}handle(b'5')" + CONSUMER % "")
+
+    def test_a_fault_that_matches_no_command_is_shown_the_commands(self):
+        crash = 'crash = "cache"\nfor = "2s"\nwhen = { service = "cache", response = "LPUSH" }'
+        verdict = self.consume(65, self.redis(6379, crash), self.PUSH.replace("PORT", "6379"))
+        self.assertIn("service-cache received commands such as RPUSH", verdict["notes"])
+
     def test_in_real_time_network_faults_reach_only_the_port_in_the_variable(self):
         port = free_port()
         lost = 'at = "0s"\nreset = { from = ["app"], to = ["cache"] }'
@@ -299,6 +312,12 @@ def tick():
         result = '[[app.result]]\nof = "invoices"\ncompare = "distinct-records"\n'
         self.consume(0, result + CRASH, even)
 
+    def test_an_application_that_removes_duplicates_is_told_how_to_check_that(self):
+        first = 'handle = lambda value: value != b"10" or send("invoices", value, b"same")'
+        for faults, headline in ("", "SKIPPED"), (CRASH, "DATA LOST"):
+            verdict = self.consume(1, PIPELINE + faults, first, "--set", "producer.0.key=same")
+            self.assertRegex(self.text_of(verdict), f"{headline}: .* removes? duplicates on purpose")
+
     def test_a_result_that_differs_without_faults_is_not_stable(self):
         at_random = 'handle = lambda _: send("counts", os.urandom(3), b"k")'
         verdict = self.consume(2, self.RESULT, at_random)
@@ -395,6 +414,57 @@ socketserver.TCPServer(("127.0.0.1", 8080), Orders).serve_forever()
         self.assertIn("exit code 1: no table", property_of(verdict, "app.at-least-once")["summary"])
 
 
+class Waits(Sessions):
+    FORWARD = 'handle = lambda value: send("invoices", value)'
+    HANGS_AFTER_ERROR = FORWARD + "\nimport sys\nsys.excepthook = lambda *_: time.sleep(9999)"
+
+    def test_a_send_ends_with_the_application_that_crashes(self):
+        idempotent = 'producer = Producer({**servers, "enable.idempotence": True})\n'
+        crash = CRASH.replace("OffsetCommit", "Produce")
+        verdict = self.consume(0, PIPELINE + crash, idempotent + self.FORWARD)
+        self.assertNotIn("could not write", self.text_of(verdict))
+
+    def test_a_group_waits_for_the_copy_whose_member_has_expired(self):
+        faults = """
+[[fault]]
+at = "8s"
+pause = "app-%d"
+for = "100ms"
+[[fault]]
+at = "9s"
+crash = "app-%d"
+for = "20s"
+"""
+        for paused, crashed in (1, 2), (2, 1):
+            verdict = self.consume(0, PIPELINE + faults % (paused, crashed), self.FORWARD,
+                                   "--set", "app.copies=2", "--set", "producer.0.rate=1")
+            self.assertEqual(set(re.findall(r"counted the stopped app-(\d)", json.dumps(verdict))),
+                             {str(crashed)})
+
+    def test_the_last_step_of_a_member_that_drops_out_is_its_removal(self):
+        pause = CRASH.replace("crash", "pause").replace("1s", "20s")
+        verdict = self.consume(1, PIPELINE + pause, self.HANGS_AFTER_ERROR)
+        log = assize("log", verdict["folder"], "--kind", "group_member_removed", "--json").stdout
+        self.assertIn(json.loads(log)["events"][0]["id"],
+                      property_of(verdict, "app.progress")["witness"])
+
+    def test_a_hunt_does_not_excuse_a_hang_by_an_error_that_the_hang_does_not_need(self):
+        (self.folder / "app.toml").write_text(PIPELINE + FEED)
+        done = assize("hunt", self.folder / "app.toml", "--virtual-time", "--seed", 1, "--runs", 4,
+                      "-j", 1, "--no-shrink", "--out", self.folder / "hunt", "--", DEBIAN_PYTHON,
+                      "-c", CONSUMER % self.HANGS_AFTER_ERROR)
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        result = json.loads((self.folder / "hunt/hunt.json").read_text())
+        self.assertEqual((result["repeated"], result["kinds"][0]["property"]), (1, "app.progress"))
+        self.assertNotIn("UNKNOWN_SERVER_ERROR", Path(result["kinds"][0]["plan"]).read_text())
+
+    def test_a_blocked_application_is_reported_although_its_library_has_fetched_everything(self):
+        block = 'def handle(value): time.sleep(%d * (value == b"10")), send("invoices", value)'
+        self.assertRegex(self.text_of(self.consume(0, PIPELINE, block % 50)),
+                         "offsets of group orders did not advance for (49|50) s")
+        self.assertEqual(self.consume(0, PIPELINE, block % 20)["clients"]["warnings"], [])
+
+
 class BadInput(Sessions):
     def test_commands_run_only_with_the_option(self):
         file = self.folder / "app.toml"
@@ -410,7 +480,8 @@ class BadInput(Sessions):
         db = '[[app.service]]\nname = "db"\nkind = "postgres"\n[[fault]]\n'
         for text, line, words in (
                 ('[[app.service]]\nname = "db"\n', 1, "needs kind"),
-                ('[[app.service]]\nname = "db"\nkind = "mysql"\n', 3, "postgres"),
+                ('[[app.service]]\nname = "db"\nkind = "mysql"\n', 3, "postgres.*'command'"),
+                ('[[app.delivery]]\nto = "psql -c x"\nguarantee = "at-most-once"', 2, "command = "),
                 ('[[app.service]]\nname = "brokers"\ncommand = "x"\n', 2, "another target"),
                 ('[[app.result]]\nof = { comand = "x" }\n', 2, "did you mean command"),
                 (db + 'crash = "app"\nwhen = { service = "dbb" }', 6, "did you mean db"),

@@ -70,6 +70,7 @@ enum class StepKind : std::uint8_t {
     kChangeNotArrived,
     kLastState,
     kBatchIsLateFromHere,
+    kNotRetried,  // A request of a real producer has failed, and no retry may have followed.
 };
 ENUM_NAMES(StepKind);
 

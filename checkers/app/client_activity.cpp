@@ -75,6 +75,12 @@ std::string ClientActivity::process_of(const RequestOrigin& origin) const {
     return origin.copy > 0 ? fmt::format("app-{}", origin.copy) : "";
 }
 
+std::optional<std::int32_t> ClientActivity::copy_of(std::string_view process) const {
+    return model::role_of_process(process) == model::ProcessRole::kApplication
+               ? sim::parse_number<std::int32_t>(process.substr(process.find('-') + 1))
+               : sim::optional_at(services_, process);
+}
+
 void ClientActivity::on_step(std::int32_t copy, RequestApi api) {
     steps_[api] += 1;
     const auto [last, is_first] = last_step_.try_emplace(copy, api);
@@ -161,10 +167,7 @@ void ClientActivity::on_event(const sim::Event& event) {
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         progress_.on_fault_ended(ended->fault, now);
     } else if (event.as<sim::ProcessDied>()) {
-        const std::string_view name = trace_.name(event.emitter->process);
-        const auto copy = model::role_of_process(name) == model::ProcessRole::kApplication
-                              ? sim::parse_number<std::int32_t>(name.substr(name.find('-') + 1))
-                              : sim::optional_at(services_, name);
+        const auto copy = copy_of(trace_.name(event.emitter->process));
         if (!copy) return;
         progress_.on_copy_ended(*copy);
         reading_.on_copy_ended(*copy);

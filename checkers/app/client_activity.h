@@ -48,6 +48,8 @@ public:
     /// Returns the process of the application or of the service that has sent a request. Returns an
     /// empty string if Assize has not started the sender.
     std::string process_of(const RequestOrigin& origin) const;
+    /// The inverse of process_of(). Returns std::nullopt for any other process.
+    std::optional<std::int32_t> copy_of(std::string_view process) const;
     /// Returns true if a client has sent a request that belongs to an offset commit.
     bool has_tried_commit() const { return has_tried_commit_; }
     /// Passes the unfinished work of the clients and the health of the cluster to the progress

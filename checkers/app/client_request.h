@@ -55,6 +55,9 @@ struct FetchedRange {
     std::int64_t to;
     bool reads_committed;
     bool has_failed = false;  // True if the response has a retriable error for the partition.
+    /// The offset after the last record for the application, or 0 if the response has none. Aborted
+    /// records and markers can follow it.
+    std::int64_t after_last_record = 0;
 };
 
 }  // namespace assize::checkers::app

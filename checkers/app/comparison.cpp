@@ -259,7 +259,13 @@ private:
         may_repeat_ = may_repeat_ || possible > std::max(arrived, allowed);
         if (lost + repeated == 0) return;
 
-        const auto input = std::ranges::find_if(inputs, may_be_readable);
+        // The outputs count for the first inputs with this identity, so a later input is lost.
+        auto input = std::ranges::find_if(inputs, may_be_readable);
+        for (std::int64_t skipped = 0; lost > 0 && skipped < delivered; ++skipped) {
+            input = std::find_if(input, inputs.end(), [&](const Item& each) {
+                return may_be_readable(each) && each.event != input->event;
+            });
+        }
         Case one{input == inputs.end() ? outputs.front() : *input,
                  {outputs.begin(), outputs.end()}};
         if (lost > 0) return add_loss(std::move(one), lost);

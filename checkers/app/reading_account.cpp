@@ -33,6 +33,7 @@ void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange&
     reader.position = fetched.to;
     if (fetched.from == fetched.to) return;
     reader.fetched.add(fetched.from, fetched.to);
+    if (fetched.after_last_record > 0) reader.after_last_record = fetched.after_last_record;
     if (fetched.from < std::exchange(reader.last_end, fetched.to)) {
         if (reader.went_back == fetched.from) {
             reader.repeated = now;
@@ -274,7 +275,7 @@ void ReadingAccount::measure_commit_pause(Group& group, const GroupStatus& statu
             const auto& fetched = reader->fetched.ranges();
             if (fetched.empty() || !group.joiners.contains(joiner_of(reader->origin))) return false;
             const auto from = sim::value_or(group.summary.committed, name, fetched.begin()->first);
-            return has_records(name, from, reader->position);
+            return from < reader->after_last_record;
         });
     };
     const auto is_behind = [&](const MemberStatus& member) {

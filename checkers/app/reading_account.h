@@ -63,6 +63,7 @@ private:
         std::int64_t position = 0;
         std::int64_t last_end = 0;  // The end offset of the last response that had records.
         std::int64_t highest = 0;
+        std::int64_t after_last_record = 0;  // See FetchedRange::after_last_record.
         /// The highest offset that the reader has reached since it rewound to `went_back`.
         std::int64_t reached = 0;
         /// The offset to which the reader last rewound on its current connection.
@@ -103,7 +104,7 @@ private:
         /// may replace its consumer.
         std::map<Client, Joiner> joiners = {};
         std::set<std::string> owned = {};  // The partitions that have ever had an owner.
-        /// Since when a running member has had records that it has fetched but not committed.
+        /// Since when a member has had records that it has fetched but not committed.
         std::optional<sim::Instant> uncommitted_since = {};
         sim::Duration longest_commit_pause = sim::Duration::zero();
     };

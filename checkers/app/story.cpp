@@ -189,7 +189,7 @@ private:
             const sim::EventId failed = batch ? batch->retried : kNoEvent;
             verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
             if (batch && is_overtaken(*batch) && habit_of(delivery_, traffic_).waits()) {
-                step(failed, "it is not written");
+                step(failed, "it is not written", StepKind::kNotRetried);
                 blame(Party::kCluster,
                       "the leader accepted a later batch while the producer's first batch was "
                       "missing (the known bug first-batch-overtaken)");
@@ -201,7 +201,7 @@ private:
                 return stop->what + " before its output was acknowledged" +
                        unless_it_waits("flush before a record counts as done");
             }
-            step(failed, "it is not written");
+            step(failed, "it is not written", StepKind::kNotRetried);
             if (book_.sends().at(output.send).acks == 0) {
                 blame(Party::kApplication, "it writes with acks=0, which allows losses");
                 return "with acks=0 a failed send goes unnoticed: write with acks=all";
@@ -365,7 +365,9 @@ private:
     void add_final_read() {
         const std::uint32_t partition = book_.find_partition(delivery_.topics()[0] + "-0");
         const state::ReadSpan* span = book_.read_spans().final_of(partition);
-        if (span) step(span->final_read, "it is in no partition");
+        // Another input with the same identity may have an output.
+        if (span && !sim::find_by(case_.outputs, Presence::kPresent, &Item::presence))
+            step(span->final_read, "it is in no partition");
     }
 
     // --- Repetitions.
@@ -416,7 +418,7 @@ private:
                 return "the client sent it again as a new record, although the first send had "
                        "succeeded";
             }
-            step(batch->retried, "no acknowledgement yet");
+            step(batch->retried, "no acknowledgement yet", StepKind::kNotRetried);
             if (batch->producer_id < 0)
                 return "the client sent it again as a new record: a send that timed out may still "
                        "be written, so leave retries to a producer with enable.idempotence=true";

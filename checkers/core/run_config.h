@@ -59,9 +59,6 @@ struct ProducerSetup {
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real
     /// client, because its requests do not show the other settings.
     bool is_real = false;
-    /// The process of the application or of the service that runs a real producer, by the time from
-    /// which it does so. Several processes can share a transactional id.
-    std::map<sim::Instant, std::string> runs_in = {};
 
     bool operator==(const ProducerSetup&) const = default;
 };
@@ -247,6 +244,7 @@ struct RunConfig {
     bool has_real_clients = false;  // Real clients emit no events about their groups.
     /// A member of a group that belongs to a process of the application or to a service.
     struct RealMember {
+        std::string group;
         std::string process;
         sim::Instant since;  // The time of its first request.
     };

@@ -43,6 +43,8 @@ constexpr StepWords kStepSentences[] = {
     {model::SendEnded::kName, "outcome=ok",
      "{who} receives the acknowledgement[ for offset {offset}]", kContinues},
     {model::SendEnded::kName, "", "the send of record {value} fails[ with {error}]"},
+    {model::ProducerBatchRetried::kName, StepKind::kNotRetried,
+     "the request of {who} fails with {error}"},
     {model::ProducerBatchRetried::kName, "",
      "the request of {who} fails with {error}, so it retries"},
     {model::ResponseInvented::kName, "", "a fault makes {who} respond to {api} with {error}"},

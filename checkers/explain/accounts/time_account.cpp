@@ -82,7 +82,7 @@ struct PartitionWaits {
 sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& producer,
                          sim::EventId began, sim::EventId ended) {
     const RunTimes& times = evidence.times;
-    return std::min(times.of(ended), times.death_of_producer(producer, times.of(began)));
+    return std::min(times.of(ended), times.death_of(producer, times.of(began)));
 }
 
 sim::Instant start_of_send(const state::Send& send, const OutageEvidence& evidence) {

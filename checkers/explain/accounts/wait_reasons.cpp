@@ -115,6 +115,16 @@ private:
         return "";
     }
 
+    /// Returns the processes that run a client. A real group runs in the application.
+    std::vector<std::string> processes_that_run(const WaitingClient& client) const {
+        std::set<std::string> hosts;
+        for (const auto& [id, member] : run.setup().real_members) {
+            if (client.activity == Activity::kRead && member.group == client.subject)
+                hosts.insert(member.process);
+        }
+        return hosts.empty() ? client.processes : std::vector(hosts.begin(), hosts.end());
+    }
+
     void explain(Wait& wait, const WaitingClient& client, bool is_in_poll) const {
         const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
         const Outage* most = nullptr;
@@ -131,7 +141,8 @@ private:
             most = &time.outage;
             shared = its;
         }
-        const bool was_absent = std::ranges::all_of(client.processes, [&](const std::string& name) {
+        const std::vector<std::string> processes = processes_that_run(client);
+        const bool was_absent = std::ranges::all_of(processes, [&](const std::string& name) {
             return times.was_mostly_absent(name, wait.span);
         });
         if (const std::string why = was_absent ? "" : why_shut_out(wait, client); !why.empty())
@@ -147,9 +158,9 @@ private:
             wait.processes = most->processes;
             wait.events = most->events;
         } else if (was_absent) {
-            wait.processes = {client.processes.front()};
+            wait.processes = {processes.front()};
             set(wait, WaitReason::kClientDown,
-                times.absence_of(client.processes.front(), wait.span)->text);
+                times.absence_of(processes.front(), wait.span)->text);
         } else if (const TimeSpan absence = last_absence(wait, outages);
                    overlap(absence, wait.span) * 2 >= wait.length()) {
             wait.reason = WaitReason::kNoTopic;

@@ -168,14 +168,6 @@ sim::Instant RunTimes::death_of(std::string_view process, sim::Instant from) con
     return next == deaths.end() ? run_.now() : next->at;
 }
 
-sim::Instant RunTimes::death_of_producer(const std::string& name, sim::Instant from) const {
-    const ProducerSetup* producer =
-        run_.setup().has_real_clients ? run_.setup().producer(name) : nullptr;
-    if (!producer) return death_of(name, from);
-    const auto next = producer->runs_in.upper_bound(from);
-    return death_of(next == producer->runs_in.begin() ? name : std::prev(next)->second, from);
-}
-
 const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan span) const {
     const auto found = processes_.find(process);
     if (found == processes_.end() || found->second.absences.empty()) return nullptr;
@@ -185,8 +177,11 @@ const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan
 }
 
 sim::Instant RunTimes::stopped_since(std::string_view process, TimeSpan span) const {
-    const Absence* last = absence_of(process, {span.to - sim::Duration::nanoseconds(1), span.to});
-    return std::min(death_of(process, span.from), last ? last->span.from : span.to);
+    sim::Instant since = std::min(death_of(process, span.from), span.to);
+    while (const Absence* before =
+               absence_of(process, {since - sim::Duration::nanoseconds(1), since}))
+        since = before->span.from;
+    return since;
 }
 
 bool RunTimes::was_mostly_absent(std::string_view process, TimeSpan span) const {

@@ -90,13 +90,11 @@ public:
     /// Returns the first time at or after `from` at which a process ended. Returns the current time
     /// if the process has not ended since then.
     sim::Instant death_of(std::string_view process, sim::Instant from) const;
-    /// Like death_of(). A real producer ends with the process of the application that ran it.
-    sim::Instant death_of_producer(const std::string& name, sim::Instant from) const;
     /// Returns the absence of the process that overlaps `span` most. Returns null if the process
     /// ran during the whole span.
     const Absence* absence_of(std::string_view process, TimeSpan span) const;
-    /// Returns when the incarnation that ran at the start of `span` has ended, or has begun a pause
-    /// that lasts to the end of `span`. Returns the end of `span` if it still runs then.
+    /// Returns since when the incarnation that ran at the start of `span` has been paused or dead
+    /// without a break. Returns the end of `span` if it runs then.
     sim::Instant stopped_since(std::string_view process, TimeSpan span) const;
     /// Returns true if one absence covers half of the span or more.
     bool was_mostly_absent(std::string_view process, TimeSpan span) const;

@@ -42,8 +42,11 @@ std::vector<FetchedRange> ObservedConsumer::on_fetched(model::BrokerId broker,
                 ranges.push_back({to_string(from->first), at, at, setup_.reads_committed, true});
             }
             if (is_error(each.error_code) || !each.records || each.records->empty()) continue;
+            const std::int64_t before = delivered_;
             deliver(from->first, from->second, each);
             add_range(from, next_.at(from->first));
+            if (delivered_ > before)
+                ranges.back().after_last_record = after_last_record_.at(from->first).value();
         }
     }
     return ranges;

@@ -131,13 +131,14 @@ void ObservedProducer::for_each_run(const ObservedBatch& batch, Wanted is_wanted
 
 const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& partition,
                                                model::BrokerId broker, std::span<std::byte> bytes,
-                                               const SentRecords& records) {
+                                               const SentRecords& records, std::int32_t copy) {
     const auto view = model::wire::unchecked_batch(bytes);
     ObservedBatch seen{setup_.name, partition, names_.fingerprints().add(records.fingerprints)};
     if (const auto stamp = view.producer(); stamp && stamp->base_sequence)
         seen.epoch = stamp->epoch;
     seen.sends = numbers_.of(seen, records.fingerprints.size(), view.producer());
     ObservedBatch& batch = store(std::move(seen), bytes);
+    senders_.resize(batches_.size(), copy);
     for (const SendRuns::Run& run : batch.sends.runs()) {
         is_invoked_.resize(std::max(is_invoked_.size(), static_cast<std::size_t>(run.end)));
     }
@@ -282,14 +283,16 @@ void ObservedProducer::on_commit(std::int64_t epoch) {
     end_as_unknown(transactions_.take_abandoned(epoch));
 }
 
-void ObservedProducer::finish() {
+bool ObservedProducer::finish(std::optional<std::int32_t> copy) {
     std::map<std::int64_t, const ObservedBatch*> open;
     for (const ObservedBatch* batch : batches_) {
+        if (copy && senders_[batch->number] != copy) continue;
         for (std::size_t i = 0; i < batch->sends.size(); ++i) {
             if (is_open(batch->sends[i])) open.emplace(batch->sends[i], batch);
         }
     }
     end_as_unknown(open);
+    return !open.empty();
 }
 
 void ObservedProducer::end_as_unknown(const std::map<std::int64_t, const ObservedBatch*>& sends) {

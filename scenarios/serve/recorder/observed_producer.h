@@ -119,9 +119,10 @@ public:
     /// This method may modify `bytes`. The checkers identify batches by their checksums, but two
     /// different batches without a producer id can have identical bytes. In that case, this method
     /// writes a unique number into the base sequence of the later batch. Kafka ignores that field
-    /// if there is no producer id.
+    /// if there is no producer id. `copy` is the sender's RequestOrigin::copy.
     const ObservedBatch& on_sent(const model::TopicPartition& partition, model::BrokerId broker,
-                                 std::span<std::byte> bytes, const SentRecords& records);
+                                 std::span<std::byte> bytes, const SentRecords& records,
+                                 std::int32_t copy);
     void on_acknowledged(const ObservedBatch& batch, std::optional<model::Offset> base);
     /// Records a failed attempt. The sends stay open, because the producer may retry.
     /// Requires: `error` is a string literal.
@@ -132,8 +133,9 @@ public:
     /// Called before a commit. Ends the abandoned sends (see ObservedTransactions) with an unknown
     /// outcome. This tells the checkers that the commit does not have to include these sends.
     void on_commit(std::int64_t epoch);
-    /// Emits an unknown outcome for each send that has not ended yet.
-    void finish();
+    /// Emits an unknown outcome for each send that has not ended yet. With `copy`, this concerns
+    /// only the sends of that program, which has ended. Returns true if there were any.
+    bool finish(std::optional<std::int32_t> copy = std::nullopt);
     void drop_send_list() {
         list_ = SendList::kNone;
         sends_ = std::vector<Sends>();
@@ -182,6 +184,7 @@ private:
     SendList list_;
     std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
+    std::vector<std::int32_t> senders_;  // The copy that has first sent each of `batches_`.
     /// Indexed by send number. An entry is false if the number is reserved for a record that has
     /// not been seen yet.
     std::vector<bool> is_invoked_;

@@ -39,6 +39,12 @@ Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, real::TopicNames
 
 void Recorder::on_event(const sim::Event& event) {
     activity_.on_event(event);
+    if (event.as<sim::ProcessDied>()) {
+        // The connections of the process must report their lost requests first.
+        if (const auto copy = activity_.copy_of(trace_.name(event.emitter->process)))
+            simulation_.at(event.at + sim::Duration::microseconds(1),
+                           [this, copy] { end_sends_of(*copy); });
+    }
     if (const auto* created = event.as<model::TopicCreated>()) {
         topics_.add(created->topic_id, created->topic);
     }
@@ -47,6 +53,14 @@ void Recorder::on_event(const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "records") continue;
         names_.on_appended(std::string(trace_.name(subject.name)), *appended);
+    }
+}
+
+void Recorder::end_sends_of(std::int32_t copy) {
+    for (ObservedProducer& producer : producers_) {
+        // Without a producer id, the sends of the next incarnation would look like retries.
+        if (producer.finish(copy) && !producer.setup().enable_idempotence)
+            std::erase_if(producer_of_, [&](const auto& each) { return each.second == &producer; });
     }
 }
 
@@ -64,8 +78,9 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket},
                                          content_of(sent), simulation_.now());
     if (!exchange.note.member.empty() && exchange.note.origin.copy > 0)
-        setup_.real_members.try_emplace(
-            exchange.note.member, activity_.process_of(exchange.note.origin), simulation_.now());
+        setup_.real_members.try_emplace(exchange.note.member, exchange.note.group.value_or(""),
+                                        activity_.process_of(exchange.note.origin),
+                                        simulation_.now());
     if (const auto hello = sent.as<wire::ApiVersionsRequest>())
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);
@@ -112,11 +127,11 @@ Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceReq
         if (!records) continue;
         ObservedProducer* producer = producer_of(exchange, request, batch);
         if (!producer) return sim::Failure(DropReason::kTooManyClients);
-        note_process_of(*producer, exchange.note.origin);
         const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());
         const auto bytes = frame.subspan(at, batch.size_bytes());
         exchange.attempts.push_back(
-            {producer, &producer->on_sent(partition, exchange.broker, bytes, *records)});
+            {producer, &producer->on_sent(partition, exchange.broker, bytes, *records,
+                                          exchange.note.origin.copy)});
         if (exchange.header->api_version >= kFirstProduceOfVersion2)
             producer->transactions().on_attempt(*exchange.attempts.back().batch);
         names_.on_attempt(*exchange.attempts.back().batch);
@@ -147,17 +162,6 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                 .is_real = true});
     known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
     return known;
-}
-
-void Recorder::note_process_of(const ObservedProducer& producer,
-                               const checkers::app::RequestOrigin& origin) {
-    if (origin.copy == 0) return;
-    auto& runs_in =
-        sim::find_by(setup_.producers, producer.setup().name, &checkers::ProducerSetup::name)
-            ->runs_in;
-    std::string process = activity_.process_of(origin);
-    if (runs_in.empty() || runs_in.rbegin()->second != process)
-        runs_in[simulation_.now()] = std::move(process);
 }
 
 void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {

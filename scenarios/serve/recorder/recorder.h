@@ -97,13 +97,12 @@ public:
 
 private:
     using Status = sim::Result<void, DropReason>;
+    void end_sends_of(std::int32_t copy);
     Status on_produce(Exchange& exchange, const model::wire::ProduceRequest& request,
                       const model::wire::Bytes& copy, std::span<std::byte> frame);
     ObservedProducer* producer_of(const Exchange& exchange,
                                   const model::wire::ProduceRequest& request,
                                   const model::wire::RecordBatchView& batch);
-    void note_process_of(const ObservedProducer& producer,
-                         const checkers::app::RequestOrigin& origin);
     void on_produced(const Exchange& exchange, const real::ResponseFrame& frame);
     void on_fetch(Exchange& exchange, const real::RequestFrame& frame);
     void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
@@ -116,7 +115,7 @@ private:
     sim::Trace& trace_;
     checkers::RunConfig& setup_;
     ClientProcesses processes_;
-    const sim::Simulation& simulation_;
+    sim::Simulation& simulation_;
     ClientActivity activity_{trace_};
     real::TopicNames topics_;
     SendList list_;

@@ -22,6 +22,8 @@ assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
                         "*.test_a_hunt_does_not_excuse_*"
                         "*.test_a_group_waits_for_*"
                         "*.test_an_application_that_removes_*"
+                        "*.test_a_blocked_application_*"
+                        "*.test_aborted_records_at_*"
                         "*.test_each_way_to_lose_*"
                         "*.test_in_real_time_network_*"
                         "*.test_a_second_kafka_*"

@@ -78,6 +78,10 @@ class Sessions(ServeTest):
         return self.session(exit_code, scenario + FEED, "--virtual-time", *options, "--",
                             DEBIAN_PYTHON, "-c", CONSUMER % handler)
 
+    def events(self, verdict: dict, kind: str) -> list:
+        log = assize("log", verdict["folder"], "--kind", kind, "--json")
+        return json.loads(log.stdout)["events"]
+
     def text_of(self, verdict: dict) -> str:
         """Returns the report of a replay, which must have the session's trace."""
         again = assize("replay", verdict["folder"])
@@ -125,8 +129,7 @@ class Postgres(Sessions):
         for fault in 'pause = "db"', 'cut = { from = ["app"], to = ["db"] }', 'shut_down = "db"':
             verdict = self.bill(0, "correct.py", f'when = {{ service = "db", nth = 20 }}\n{fault}\n'
                                                  'for = "15s"')
-            log = assize("log", verdict["folder"], "--kind", "service_message", "--json").stdout
-            times = [each["t"] for each in json.loads(log)["events"]]
+            times = [each["t"] for each in self.events(verdict, "service_message")]
             self.assertGreater(max(b - a for a, b in zip(times, times[1:])), 14 * 10**9, fault)
 
     def test_a_crash_of_the_database_in_real_time_leaves_nothing_behind(self):
@@ -316,7 +319,9 @@ def tick():
         first = 'handle = lambda value: value != b"10" or send("invoices", value, b"same")'
         for faults, headline in ("", "SKIPPED"), (CRASH, "DATA LOST"):
             verdict = self.consume(1, PIPELINE + faults, first, "--set", "producer.0.key=same")
-            self.assertRegex(self.text_of(verdict), f"{headline}: .* removes? duplicates on purpose")
+            self.assertRegex(text := self.text_of(verdict),
+                             f"{headline}: .*producer-1/1 .* removes? duplicates on purpose")
+            self.assertNotIn("does not find the record", text)
 
     def test_a_result_that_differs_without_faults_is_not_stable(self):
         at_random = 'handle = lambda _: send("counts", os.urandom(3), b"k")'
@@ -419,10 +424,14 @@ class Waits(Sessions):
     HANGS_AFTER_ERROR = FORWARD + "\nimport sys\nsys.excepthook = lambda *_: time.sleep(9999)"
 
     def test_a_send_ends_with_the_application_that_crashes(self):
-        idempotent = 'producer = Producer({**servers, "enable.idempotence": True})\n'
         crash = CRASH.replace("OffsetCommit", "Produce")
-        verdict = self.consume(0, PIPELINE + crash, idempotent + self.FORWARD)
-        self.assertNotIn("could not write", self.text_of(verdict))
+        for setup in "", 'producer = Producer({**servers, "enable.idempotence": True})\n':
+            verdict = self.consume(0, PIPELINE + crash, setup + self.FORWARD)
+            self.assertNotRegex(self.text_of(verdict), "could not write|latency of a send rose")
+            (crashed,) = self.events(verdict, "fault_began")
+            (ended,) = [each for each in self.events(verdict, "send_ended")
+                        if each["fact"]["outcome"] == "info"]
+            self.assertLess(ended["t"] - crashed["t"], 10**6)
 
     def test_a_group_waits_for_the_copy_whose_member_has_expired(self):
         faults = """
@@ -441,11 +450,41 @@ for = "20s"
             self.assertEqual(set(re.findall(r"counted the stopped app-(\d)", json.dumps(verdict))),
                              {str(crashed)})
 
+    def test_a_group_that_reads_nothing_is_explained_by_its_stopped_application(self):
+        verdict = self.consume(0, PIPELINE + CRASH.replace("1s", "40s"), self.FORWARD, "--set",
+                               "producer.0.rate=1", "--set", "phases.faults=2m")
+        self.assertRegex(self.text_of(verdict), r"reads stopped for .* app-1 was down \(crashed\)")
+
+    def test_a_member_is_stopped_from_a_pause_that_ends_in_a_crash(self):
+        faults = ('[[fault]]\nat = "8s"\npause = "app"\nfor = "9s"\n'
+                  '[[fault]]\nat = "10s"\ncrash = "app"\nfor = "9s"\n')
+        verdict = self.consume(0, PIPELINE + faults, self.FORWARD, "--set", "producer.0.rate=1")
+        (expiry,) = [each["t"] / 1e9 for each in self.events(verdict, "group_member_removed")
+                     if each["fact"]["reason"] == "session_expired"]
+        (seconds,) = re.findall(r"as a member for ([\d.]+) s", self.text_of(verdict))
+        paused = self.events(verdict, "fault_began")[0]["t"] / 1e9
+        self.assertAlmostEqual(float(seconds), expiry - paused, delta=0.2)
+
+    def test_aborted_records_at_the_end_of_the_input_need_no_commit(self):
+        verdict = self.consume(0, '[app]\ncheck = "true"\n', """
+def handle(value):
+    if value != b"19": return
+    other = Producer({**servers, "transactional.id": "other"})
+    other.init_transactions(), other.begin_transaction()
+    other.produce("orders", b"aborted"), other.flush(), other.abort_transaction()
+""")
+        self.assertEqual(verdict["clients"]["warnings"], [])
+
+    def test_a_failed_request_is_not_said_to_be_retried_if_its_record_is_lost(self):
+        error = ('[[fault]]\nat = "0s"\nmessage = { api = "Produce", from = ["app"], count = 1, '
+                 'fate = "error", error = "UNKNOWN_SERVER_ERROR" }\n')
+        self.assertIn("fails with UNKNOWN_SERVER_ERROR.",
+                      self.text_of(self.consume(1, PIPELINE + error, self.FORWARD)))
+
     def test_the_last_step_of_a_member_that_drops_out_is_its_removal(self):
         pause = CRASH.replace("crash", "pause").replace("1s", "20s")
         verdict = self.consume(1, PIPELINE + pause, self.HANGS_AFTER_ERROR)
-        log = assize("log", verdict["folder"], "--kind", "group_member_removed", "--json").stdout
-        self.assertIn(json.loads(log)["events"][0]["id"],
+        self.assertIn(self.events(verdict, "group_member_removed")[0]["id"],
                       property_of(verdict, "app.progress")["witness"])
 
     def test_a_hunt_does_not_excuse_a_hang_by_an_error_that_the_hang_does_not_need(self):

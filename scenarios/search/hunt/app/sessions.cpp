@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checkers/caveat_list.h"
+#include "checkers/core/property_table.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/headline.h"
 #include "scenarios/launch/saved_run.h"

@@ -127,11 +127,11 @@ std::vector<EffectKind> problems_of(const Verdict& verdict) {
     return kinds;
 }
 
-bool has_harmed_partitions(const Verdict& verdict, const Verdict& other) {
+bool writes_to_same_partitions(const Verdict& verdict, const Verdict& other) {
     for (const ReaderAccount& account : verdict.readers) {
-        for (const auto& [partition, is_harmed] : account.is_harmed) {
+        for (const auto& [partition, is_harmed] : account.harm_by_partition) {
             const auto has_it = [&](const auto& each) {
-                return each.is_harmed.contains(partition);
+                return each.harm_by_partition.contains(partition);
             };
             if (is_harmed && std::ranges::none_of(other.readers, has_it)) return false;
         }

@@ -428,6 +428,6 @@ std::vector<EffectKind> problems_of(const Verdict& verdict);
 bool shows_same_effect(const Verdict& verdict, const Verdict& other);
 /// Returns true if `other` has records in each partition in which `verdict` has lost, skipped or
 /// repeated some.
-bool has_harmed_partitions(const Verdict& verdict, const Verdict& other);
+bool writes_to_same_partitions(const Verdict& verdict, const Verdict& other);
 
 }  // namespace assize::checkers

@@ -68,13 +68,6 @@ ActivityNote ClientActivity::on_request(RequestOrigin origin, ClientRequest requ
     return note;
 }
 
-std::string ClientActivity::process_of(const RequestOrigin& origin) const {
-    for (const auto& [process, copy] : services_) {
-        if (copy == origin.copy) return process;
-    }
-    return origin.copy > 0 ? fmt::format("app-{}", origin.copy) : "";
-}
-
 std::optional<std::int32_t> ClientActivity::copy_of(std::string_view process) const {
     return model::role_of_process(process) == model::ProcessRole::kApplication
                ? sim::parse_number<std::int32_t>(process.substr(process.find('-') + 1))

@@ -45,10 +45,8 @@ public:
     }
     /// Makes the requests with this RequestOrigin::copy belong to the process of a service.
     void add_service(const std::string& process, std::int32_t copy) { services_[process] = copy; }
-    /// Returns the process of the application or of the service that has sent a request. Returns an
-    /// empty string if Assize has not started the sender.
-    std::string process_of(const RequestOrigin& origin) const;
-    /// The inverse of process_of(). Returns std::nullopt for any other process.
+    /// Returns the RequestOrigin::copy of a process of the application or of a service. Returns
+    /// std::nullopt for any other process.
     std::optional<std::int32_t> copy_of(std::string_view process) const;
     /// Returns true if a client has sent a request that belongs to an offset commit.
     bool has_tried_commit() const { return has_tried_commit_; }

@@ -66,7 +66,7 @@ struct ReaderAccount {
     bool starts_over = false;
     /// The partitions that have acknowledged records. The value is true if one of these records was
     /// lost, skipped or repeated. Not written to files.
-    std::map<std::string, bool> is_harmed = {};
+    std::map<std::string, bool> harm_by_partition = {};
 
     std::int64_t& operator[](RecordClass each) { return records[static_cast<std::size_t>(each)]; }
     std::int64_t operator[](RecordClass each) const {

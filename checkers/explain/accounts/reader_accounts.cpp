@@ -57,8 +57,8 @@ public:
         for (const auto& [name, topic] : topics_) {
             ReaderAccount& account = accounts.emplace_back(topic.account);
             account.busy = busy_time(topic);
-            for (const auto& [partition, is_harmed] : topic.is_harmed)
-                account.is_harmed[ledger_.partition_name(partition)] |= is_harmed;
+            for (const auto& [partition, is_harmed] : topic.harm_by_partition)
+                account.harm_by_partition[ledger_.partition_name(partition)] |= is_harmed;
         }
         return accounts;
     }
@@ -70,7 +70,7 @@ private:
         sim::EventId delay_ended = state::kNoEvent;
         std::int64_t lag_at_start = 0;
         std::int64_t lag_at_end = 0;
-        std::map<std::uint32_t, bool> is_harmed = {};  // See ReaderAccount::is_harmed.
+        std::map<std::uint32_t, bool> harm_by_partition = {};  // As in ReaderAccount.
     };
     struct Mark {
         bool is_processed : 1 = false;
@@ -147,7 +147,7 @@ private:
             (deletion->is_by_retention() ? account.expired : account.removed) += 1;
         account.repeated += mark.is_repeated;
         if (send.partition != state::kNoNumber)
-            topic->is_harmed[send.partition] |=
+            topic->harm_by_partition[send.partition] |=
                 mark.is_repeated || found == RecordClass::kLost || found == RecordClass::kSkipped;
         account.aborted_reads += mark.is_processed && is_aborted(ref, send);
         if (!mark.is_processed && found != RecordClass::kPending) return;

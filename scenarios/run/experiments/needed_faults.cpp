@@ -23,7 +23,7 @@ MinimisedFaults minimise_by_reruns(const Plan& plan, const FaultSet& faults, Rer
 /// Chance can produce an effect of the same size elsewhere, but it cannot replace a fault that has
 /// created the harmed partitions.
 bool is_replaced_by_chance(const Rerun& rerun) {
-    return rerun.shows_same_effect && rerun.has_harmed_partitions;
+    return rerun.shows_same_effect && rerun.writes_to_same_partitions;
 }
 
 /// Returns true if the plan has the effect with each of the first other timings.

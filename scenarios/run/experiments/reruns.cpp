@@ -94,13 +94,13 @@ Rerun Reruns::run_here(const Plan& plan) const {
     if (!result.has_verdict() || result.stopped_early) return {.events = events};
     const bool is_decided =
         why_undecided(result.verdict).empty() || !why_undecided(original_.verdict).empty();
-    return {
-        .has_verdict = true,
-        .is_conclusive = is_decided && result.errors.size() <= original_.errors.size(),
-        .shows_same_effect = checkers::shows_same_effect(original_.verdict, result.verdict),
-        .has_harmed_partitions = checkers::has_harmed_partitions(original_.verdict, result.verdict),
-        .effects = checkers::measure_effects(result.verdict),
-        .events = events};
+    return {.has_verdict = true,
+            .is_conclusive = is_decided && result.errors.size() <= original_.errors.size(),
+            .shows_same_effect = checkers::shows_same_effect(original_.verdict, result.verdict),
+            .writes_to_same_partitions =
+                checkers::writes_to_same_partitions(original_.verdict, result.verdict),
+            .effects = checkers::measure_effects(result.verdict),
+            .events = events};
 }
 
 Plan Reruns::with_other_timing(Plan plan, std::uint64_t number) const {

@@ -20,8 +20,8 @@ struct Rerun {
     bool has_verdict = false;
     /// False if the run is undecided or has an idle fault, and the original run is not like that.
     bool is_conclusive = false;
-    bool shows_same_effect = false;      // See checkers::shows_same_effect().
-    bool has_harmed_partitions = false;  // See checkers::has_harmed_partitions().
+    bool shows_same_effect = false;          // See checkers::shows_same_effect().
+    bool writes_to_same_partitions = false;  // See checkers::writes_to_same_partitions().
     checkers::EffectSizes effects = {};
     std::int64_t events = 0;
 };

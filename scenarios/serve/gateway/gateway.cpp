@@ -187,9 +187,10 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
     // The recorder understands only Kafka requests, so ZooKeeper requests bypass it.
-    auto exchange = link.listener->broker ? recorder_.on_request(*link.listener->broker, bytes,
-                                                                 link.socket, link.copy)
-                                          : Exchange{model::BrokerId(-1), process_.incarnation()};
+    auto exchange = link.listener->broker
+                        ? recorder_.on_request(*link.listener->broker, bytes, link.socket,
+                                               link.copy, process_of(link.copy))
+                        : Exchange{model::BrokerId(-1), process_.incarnation()};
     if (!exchange) return drop(link.socket, exchange.error());
     std::optional<std::string> missing;
     if (exchange->header && !world_.plan().on) {

@@ -137,8 +137,8 @@ const ObservedBatch& ObservedProducer::on_sent(const model::TopicPartition& part
     if (const auto stamp = view.producer(); stamp && stamp->base_sequence)
         seen.epoch = stamp->epoch;
     seen.sends = numbers_.of(seen, records.fingerprints.size(), view.producer());
+    seen.copy = copy;
     ObservedBatch& batch = store(std::move(seen), bytes);
-    senders_.resize(batches_.size(), copy);
     for (const SendRuns::Run& run : batch.sends.runs()) {
         is_invoked_.resize(std::max(is_invoked_.size(), static_cast<std::size_t>(run.end)));
     }
@@ -286,7 +286,7 @@ void ObservedProducer::on_commit(std::int64_t epoch) {
 bool ObservedProducer::finish(std::optional<std::int32_t> copy) {
     std::map<std::int64_t, const ObservedBatch*> open;
     for (const ObservedBatch* batch : batches_) {
-        if (copy && senders_[batch->number] != copy) continue;
+        if (copy && batch->copy != copy) continue;
         for (std::size_t i = 0; i < batch->sends.size(); ++i) {
             if (is_open(batch->sends[i])) open.emplace(batch->sends[i], batch);
         }

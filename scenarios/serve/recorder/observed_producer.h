@@ -184,7 +184,6 @@ private:
     SendList list_;
     std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
-    std::vector<std::int32_t> senders_;  // The copy that has first sent each of `batches_`.
     /// Indexed by send number. An entry is false if the number is reserved for a record that has
     /// not been seen yet.
     std::vector<bool> is_invoked_;

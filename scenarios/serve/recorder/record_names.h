@@ -81,6 +81,7 @@ struct ObservedBatch {
     std::optional<model::ProducerEpoch> epoch = std::nullopt;
     std::uint64_t number = 0;  // The position of this batch among the batches of its producer.
     std::uint32_t attempts = 0;
+    std::int32_t copy = 0;  // The copy of the application that has first sent the batch.
 };
 
 /// Maps each record in a log to the send that wrote it. Different real records can have equal

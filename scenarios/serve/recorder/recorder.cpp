@@ -68,7 +68,8 @@ void Recorder::end_sends_of(std::int32_t copy) {
 
 sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
                                                        std::span<std::byte> frame,
-                                                       std::uint32_t socket, std::int32_t copy) {
+                                                       std::uint32_t socket, std::int32_t copy,
+                                                       const sim::Process* program) {
     const auto bytes = wire::Bytes::copy_of(frame);
     const real::RequestFrame sent(bytes);
     const auto& header = sent.header();
@@ -77,10 +78,9 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     exchange.header = *header;
     exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket},
                                          content_of(sent), simulation_.now());
-    if (!exchange.note.member.empty() && exchange.note.origin.copy > 0)
+    if (!exchange.note.member.empty() && program)
         setup_.real_members.try_emplace(exchange.note.member, exchange.note.group.value_or(""),
-                                        activity_.process_of(exchange.note.origin),
-                                        simulation_.now());
+                                        program->name(), simulation_.now());
     if (const auto hello = sent.as<wire::ApiVersionsRequest>())
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);

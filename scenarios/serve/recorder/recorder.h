@@ -58,11 +58,13 @@ public:
     Recorder(sim::Host& host, checkers::RunConfig& setup, real::TopicNames topics, SendList list);
 
     /// Records a request. This may modify the frame (see ObservedProducer::on_sent()). `copy` is
-    /// the number of the application instance that owns the socket, counted from 1.
+    /// the number of the application instance that owns the socket, counted from 1, and `program`
+    /// is its process. They are 0 and null if Assize has not started the client.
     /// Requires: `frame` starts with its size prefix.
     /// Fails: the reason is kTooManyRecords or kTooManyClients if a limit is exceeded.
     sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
-                                                 std::uint32_t socket, std::int32_t copy = 0);
+                                                 std::uint32_t socket, std::int32_t copy,
+                                                 const sim::Process* program);
     void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
     /// on_batch() sets a function that is called for each batch of a Produce request, after the
     /// batch's sends have been numbered.

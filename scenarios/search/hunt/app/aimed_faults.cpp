@@ -274,6 +274,17 @@ EventPattern start_of_chain(const std::string& api, const checkers::ClientsSumma
     return when;
 }
 
+void remove_from_chain(Plan& plan, std::size_t index) {
+    const bool is_first = !is_chained(plan.faults[index]);
+    const auto next = plan.faults.erase(plan.faults.begin() + static_cast<std::ptrdiff_t>(index));
+    if (!is_first || next == plan.faults.end() || !is_chained(*next)) return;
+    // Skip the first regular requests, because a client that has just started has no state yet.
+    EventPattern& when = std::get<AtEvent>(next->begins).when;
+    const auto* api = std::ranges::find(kAimedApis, when.request + when.response, &AimedApi::name);
+    if (api != std::end(kAimedApis) && api->weight > 1) when.nth += 3;
+    when.after.clear();
+}
+
 }  // namespace
 
 std::size_t drawn_by_weight(const std::vector<std::uint64_t>& weights, sim::Random& random) {
@@ -458,15 +469,11 @@ void FaultSearch::learn(const Plan& plan, const std::map<std::size_t, FaultReact
     }
 }
 
-void remove_from_chain(Plan& plan, std::size_t index) {
-    const bool is_first = !is_chained(plan.faults[index]);
-    const auto next = plan.faults.erase(plan.faults.begin() + static_cast<std::ptrdiff_t>(index));
-    if (!is_first || next == plan.faults.end() || !is_chained(*next)) return;
-    // Skip the first regular requests, because a client that has just started has no state yet.
-    EventPattern& when = std::get<AtEvent>(next->begins).when;
-    const auto* api = std::ranges::find(kAimedApis, when.request + when.response, &AimedApi::name);
-    if (api != std::end(kAimedApis) && api->weight > 1) when.nth += 3;
-    when.after.clear();
+Plan with_only_faults(Plan plan, const std::function<bool(std::size_t)>& is_kept) {
+    for (std::size_t i = plan.faults.size(); i-- > 0;) {
+        if (!is_kept(i)) remove_from_chain(plan, i);
+    }
+    return plan;
 }
 
 bool allows_broker_faults(const Plan& plan) {

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -96,9 +97,9 @@ bool allows_broker_faults(const Plan& plan);
 /// After such an error, even a correct application may stop working.
 bool may_stop_application(const FaultPlan& fault);
 
-/// Removes a fault from the plan. If the next fault waits for it, that fault waits for the fault
-/// before it in the chain, or becomes the start of the chain.
-void remove_from_chain(Plan& plan, std::size_t index);
+/// Returns the plan with only the faults for whose indexes `is_kept` returns true. A fault that
+/// waited for a removed fault waits for the one before it in the chain, or starts the chain.
+Plan with_only_faults(Plan plan, const std::function<bool(std::size_t index)>& is_kept);
 
 /// Returns the name under which the report counts a fault, such as "drop of a response" or "crash
 /// of a copy". A "copy" is an instance of the user's application.

@@ -271,10 +271,9 @@ void ApplicationHunt::on_end_of_search(const std::shared_ptr<HuntedSession>& ses
     }
     if (!may_have_given_up(*session) || !outcome_of(*session, hunt_.of_run).failures.empty())
         return add(session);
-    Plan plan = effective_plan(*session);
-    for (std::size_t i = plan.faults.size(); i-- > 0;) {
-        if (may_stop_application(plan.faults[i])) remove_from_chain(plan, i);
-    }
+    const Plan effective = effective_plan(*session);
+    Plan plan = with_only_faults(
+        effective, [&](std::size_t i) { return !may_stop_application(effective.faults[i]); });
     if (plan.faults.empty()) return add(session);
     excused_[session->job] = session;
     start(session->job, std::move(plan));

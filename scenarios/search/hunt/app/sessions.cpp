@@ -231,13 +231,10 @@ bool may_have_given_up(const HuntedSession& session) {
 }
 
 Plan effective_plan(const HuntedSession& session) {
-    Plan plan = session.plan;
-    for (std::size_t number = plan.faults.size(); session.summary && number > 0; --number) {
-        const auto& fired = session.summary->faults_fired;
-        if (std::ranges::count(fired, static_cast<std::int64_t>(number)) == 0)
-            remove_from_chain(plan, number - 1);
-    }
-    return plan;
+    return with_only_faults(session.plan, [&](std::size_t index) {
+        return !session.summary ||
+               sim::contains(session.summary->faults_fired, static_cast<std::int64_t>(index + 1));
+    });
 }
 
 std::set<std::string> unchecked_in(const HuntedSession& session) {

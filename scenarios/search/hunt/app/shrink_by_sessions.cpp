@@ -32,11 +32,8 @@ constexpr std::size_t kFewFaults = 3;
 std::int64_t remove_faults(TriedPlan& best, const SessionTrials& trials) {
     const Plan whole = best.plan;
     const auto plan_with = [&](const FaultSet& faults) {
-        TriedPlan tried{whole};
-        for (std::size_t i = whole.faults.size(); i-- > 0;) {
-            if (!sim::contains(faults, i)) remove_from_chain(tried.plan, i);
-        }
-        return tried;
+        return TriedPlan{
+            with_only_faults(whole, [&](std::size_t i) { return sim::contains(faults, i); })};
     };
     std::int64_t passed = trials.tries;
     const auto try_faults = [&](const std::vector<FaultSet>& sets) {

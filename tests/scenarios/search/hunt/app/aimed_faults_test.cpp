@@ -149,7 +149,7 @@ TEST(AimedFaults, remain_a_chain_when_the_first_fault_is_removed) {
         const EventPattern when{.request = "JoinGroup", .after = std::string(after)};
         plan.faults.push_back({.action = fault::Crash{"app"}, .begins = AtEvent{.when = when}});
     }
-    remove_from_chain(plan, 0);
+    plan = with_only_faults(plan, [](std::size_t index) { return index > 0; });
     ASSERT_EQ(plan.faults.size(), 2U);
     EXPECT_EQ(start_of(plan.faults[0]).after, "");
     EXPECT_EQ(start_of(plan.faults[1]).after, kAfterEndOfFault);

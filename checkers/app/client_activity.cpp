@@ -136,7 +136,8 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
     if (account || producer.last_request != note.number) return;
     // Expect the producer to retry. Only an idempotent producer is certain to retry, because other
     // producers may have retries=0.
-    producer.retry = {.what = fmt::format("never sent its records for {} again after {}",
+    producer.retry = {.kind = "stuck_sends",
+                      .what = fmt::format("never sent its records for {} again after {}",
                                           batch.partition, std::string_view(batch.error.name)),
                       .key = fmt::format("produce {}", note.number),
                       .origin = origin,

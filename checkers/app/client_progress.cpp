@@ -183,7 +183,10 @@ Findings ClientProgress::findings(Guaranteed guaranteed) const {
         if (cases.empty()) description.responsible = UnfinishedWork().responsible;
         if (cases.empty() && !clients_.empty()) description.responsible->client = *clients_.begin();
         std::set<std::string> names;
-        for (const Waiting& each : stuck_) names.insert(each.work.origin.client);
+        for (const Waiting& each : stuck_) {
+            names.insert(each.work.origin.client);
+            ++found.exposure[std::string(each.work.kind)];
+        }
         if (stuck_.empty())
             description.summary = *lacks_ + (cases.empty() ? "" : "; " + description.summary);
         found.violations = {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/app/moment.h"
@@ -28,6 +29,8 @@ struct RequestOrigin {
 
 /// Work that a real client has started and must continue.
 struct UnfinishedWork {
+    /// The kind of work. If it is stuck, PropertyVerdict::exposure has an entry with this name.
+    std::string_view kind = {};
     /// The text that follows the client's name, for example "did not end its transaction".
     std::string what;
     std::string key;       // Identifies the work. The key does not change until the work ends.

@@ -239,7 +239,8 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& clust
             if (!reader.repeated || !reader.went_back) continue;
             if (now - reader.repeated->at > kRepeatPause) continue;
             all.push_back(
-                {.what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
+                {.kind = "stuck_fetches",
+                 .what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
                  .key = fmt::format("loop {} {}", reader.origin.socket, name),
                  .origin = reader.origin,
                  .advanced = reader.advanced,
@@ -319,7 +320,8 @@ std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group, const G
         if (joiner.seen.at == now || (has_left && !is_abandoned && !progress_.has_seen_fault()))
             continue;
         all.push_back(
-            {.what = fmt::format("{} group {}, and did not join it again",
+            {.kind = "absent_members",
+             .what = fmt::format("{} group {}, and did not join it again",
                                  has_left ? "left" : "dropped out of", status.name),
              .key = fmt::format("absent {} {} {}", client.first, client.second, status.name),
              .origin = joiner.origin,
@@ -349,6 +351,7 @@ std::optional<UnfinishedWork> ReadingAccount::missing_owner(Group& group, const 
             if (owned.contains(name) || (!was_owned && each.log_start == each.high_watermark))
                 continue;
             UnfinishedWork work{
+                .kind = "unowned_partitions",
                 .what = fmt::format("is in the stable group {}, in which {} has no owner",
                                     status.name, name),
                 .key = fmt::format("unowned {} {}", status.name, name),
@@ -376,7 +379,8 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
     if (known == group.members.end()) return std::nullopt;
     const RequestOrigin& origin = known->second;
     const std::string& id = group.summary.group;
-    UnfinishedWork work{.what = {},
+    UnfinishedWork work{.kind = "stuck_members",
+                        .what = {},
                         .key = fmt::format("member {} {} {}", origin.copy, origin.client, id),
                         .origin = origin,
                         .advanced = group.advanced};

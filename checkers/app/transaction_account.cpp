@@ -58,7 +58,8 @@ std::optional<UnfinishedWork> TransactionAccount::unfinished(const std::string& 
                                   : last_->outcome == kTimedOut
                                       ? "let its transaction time out, and began no other"
                                       : "got no result of its EndTxn, and did not ask again";
-    return UnfinishedWork{.what = fmt::format("{} (transactional.id {})", what, id),
+    return UnfinishedWork{.kind = "stuck_transactions",
+                          .what = fmt::format("{} (transactional.id {})", what, id),
                           .key = "transaction " + id,
                           .origin = origin_,
                           .advanced = last_->advanced,

@@ -40,7 +40,8 @@ void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim:
                                  .correlation_id = message.correlation_id,
                                  .bytes = message.bytes,
                                  .error = error,
-                                 .responds_to = message.request},
+                                 .responds_to = message.request,
+                                 .has_records = message.has_records},
                      about(message, frame));
 }
 

@@ -22,6 +22,7 @@ struct Message {
     wire::ErrorCode error = wire::ErrorCode::kNone;        // The first error in a response.
     std::optional<sim::MessageId> request = std::nullopt;  // At a server: the request's frame.
     CarriedEpochs epochs = {};
+    bool has_records = false;  // See has_records().
 };
 
 /// Returns true if requests or responses of that API change state. False for APIs that only read,

@@ -112,8 +112,9 @@ bool Server::send(sim::Fiber& fiber, sim::Connection& connection, const RequestC
     if (response.empty()) return true;
     const auto sent = connection.send(fiber, std::move(response));
     if (!sent) return false;
-    emit_sent(fiber.incarnation(), message(context, MessageSide::kResponse, bytes, reply.error()),
-              *sent);
+    Message described = message(context, MessageSide::kResponse, bytes, reply.error());
+    described.has_records = reply.has_records();
+    emit_sent(fiber.incarnation(), described, *sent);
     return true;
 }
 

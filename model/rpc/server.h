@@ -11,6 +11,7 @@
 
 #include "model/events/rpc.h"
 #include "model/rpc/api_versions.h"
+#include "model/rpc/has_records.h"
 #include "model/security/certificate.h"
 #include "model/security/principal.h"
 #include "model/security/sasl_server.h"
@@ -59,6 +60,7 @@ public:
                                                     request.header.api_version, response),
                               first_error(response));
         respond.mute_as(response);
+        respond.has_records_ = rpc::has_records(response);
         return respond;
     }
 
@@ -75,6 +77,7 @@ public:
     const std::optional<RejectionReason>& rejection() const { return rejection_; }
     std::vector<std::byte> take_frame() { return std::move(frame_); }
     wire::ErrorCode error() const { return error_; }
+    bool has_records() const { return has_records_; }
 
 private:
     HandlerResult() = default;
@@ -83,6 +86,7 @@ private:
     wire::ErrorCode error_ = wire::ErrorCode::kNone;
     std::optional<RejectionReason> rejection_;
     sim::Duration muted_ = sim::Duration::zero();
+    bool has_records_ = false;
 };
 
 /// Handles a request in a supported version. `body` begins after the header.

@@ -30,6 +30,7 @@ public:
         std::string text;
         std::string link = {};  // A relative path or a URL. A terminal does not show it.
         std::optional<Tone> tone = std::nullopt;
+        std::string command = {};  // A command that HTML shows when the reader opens the cell.
     };
     using Row = std::vector<Cell>;
 

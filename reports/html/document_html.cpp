@@ -77,8 +77,12 @@ private:
             const std::size_t span = &cell == &cells.back() ? columns + 1 - cells.size() : 1;
             put("<{} class=\"{}{}\" colspan=\"{}\">", tag, class_of(cell.tone),
                 cell.text.size() < kShort ? " short" : "", std::to_string(span));
-            put(cell.link.empty() ? "{0}</{2}>" : "<a href=\"{1}\">{0}</a></{2}>", cell.text,
-                cell.link, tag);
+            const std::string_view content =
+                !cell.command.empty() ? "<details><summary>{0}</summary><code>{2}</code></details>"
+                : cell.link.empty()   ? "{0}"
+                                      : "<a href=\"{1}\">{0}</a>";
+            put(content, cell.text, cell.link, cell.command);
+            put("</{}>", tag);
         }
         put("</tr>\n");
     }

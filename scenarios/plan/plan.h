@@ -351,6 +351,9 @@ struct PhasePlan {
     sim::Duration warm_up = sim::Duration::seconds(2);
     sim::Duration faults = sim::Duration::seconds(20);
     HealingPlan healing = {};
+    /// If this is set, the faults phase may end early. It ends this long after all faults have
+    /// ended, all clients have started or left as planned, and the cluster has recovered.
+    std::optional<sim::Duration> after_recovery = std::nullopt;
     bool operator==(const PhasePlan&) const = default;
 };
 

@@ -185,6 +185,7 @@ struct PhaseScenario {
     HealingScenario heal = {};
     sim::Duration within = HealingPlan{}.within;
     std::optional<bool> heal_all_if_needed = std::nullopt;
+    std::optional<sim::Duration> after_recovery = std::nullopt;
 
     bool operator==(const PhaseScenario&) const = default;
 };

@@ -1,5 +1,7 @@
 #include "scenarios/run/branch.h"
 
+#include <algorithm>
+
 #include "scenarios/run/fault_driver.h"
 
 namespace assize::scenarios {
@@ -30,6 +32,19 @@ bool can_branch(const Plan& trunk, const Plan& branch) {
     return !has_real_processes(trunk) &&
            FaultDriver::watches_responses(trunk) == FaultDriver::watches_responses(branch) &&
            before_branch_point(trunk) == before_branch_point(branch);
+}
+
+std::optional<sim::Duration> late_branch_point(const Plan& plan) {
+    if (plan.faults.empty() || plan.reseed || has_real_processes(plan)) return std::nullopt;
+    const auto* time = std::get_if<AtTime>(&plan.faults.back().begins);
+    return time && time->at < plan.phases.faults ? std::optional(time->at) : std::nullopt;
+}
+
+bool can_branch_late(const Plan& trunk, const Plan& branch) {
+    return late_branch_point(trunk) && late_branch_point(branch) &&
+           std::equal(trunk.faults.begin(), trunk.faults.end() - 1, branch.faults.begin(),
+                      branch.faults.end() - 1) &&
+           can_branch(trunk, branch);
 }
 
 }  // namespace assize::scenarios

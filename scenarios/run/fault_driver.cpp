@@ -61,11 +61,12 @@ bool FaultDriver::watches_responses(const Plan& plan) {
     return std::ranges::any_of(plan.faults, needs_responses);
 }
 
-void FaultDriver::load(const std::vector<FaultPlan>& faults) {
+void FaultDriver::load(std::span<const FaultPlan> faults) {
     for (const FaultPlan& plan : faults) {
         courses_.push_back({.plan = &plan, .number = static_cast<std::int64_t>(courses_.size())});
         const auto* event = std::get_if<AtEvent>(&plan.begins);
-        if (event && event->when.concerns_app() && event->since == 0_s) arm(courses_.back());
+        if (event && event->when.concerns_app() && event->since == 0_s)
+            arm(courses_.back(), world_.simulation().now());
     }
     listen();
 }
@@ -84,7 +85,7 @@ void FaultDriver::watch_responses() {
 
 void FaultDriver::begin() {
     for (std::size_t i = 0; i < planned(); ++i) {
-        if (!courses_[i].armed_at) arm(courses_[i]);
+        if (!courses_[i].armed_at) arm(courses_[i], world_.simulation().now());
     }
     listen();
 }
@@ -101,17 +102,27 @@ void FaultDriver::listen() {
     return has_to ? trace.subscribe(*this) : trace.unsubscribe(*this);
 }
 
-void FaultDriver::arm(FaultProgress& course) {
-    course.armed_at = world_.simulation().now();
+void FaultDriver::load_late(const FaultPlan& fault, sim::Instant began) {
+    arm(courses_.emplace_back(FaultProgress{.plan = &fault, .number = std::ssize(courses_)}),
+        began);
+}
+
+bool FaultDriver::are_all_over() const {
+    return std::ranges::all_of(courses_, [](const FaultProgress& each) {
+        return each.ended_at || each.state == FaultProgress::State::kForbidden;
+    });
+}
+
+void FaultDriver::arm(FaultProgress& course, sim::Instant from) {
+    course.armed_at = from;
     if (const auto* event = std::get_if<AtEvent>(&course.plan->begins)) {
         course.when.emplace(event->when, world_);
         if (event->before) course.before.emplace(*event->before, world_);
-        course.since = world_.simulation().now() + event->since;
+        course.since = from + event->since;
         return;
     }
-    sim::Simulation& simulation = world_.simulation();
-    simulation.at(simulation.now() + std::get<AtTime>(course.plan->begins).at,
-                  [this, &course] { try_to_begin(course, std::nullopt); });
+    world_.simulation().at(from + std::get<AtTime>(course.plan->begins).at,
+                           [this, &course] { try_to_begin(course, std::nullopt); });
 }
 
 void FaultDriver::on_event(const sim::Event& event) {
@@ -276,7 +287,7 @@ void FaultDriver::add(FaultPlan fault) {
     const FaultPlan& plan = added_.emplace_back(std::move(fault));
     if (needs_responses(plan) && !response_rule_) watch_responses();
     courses_.push_back({.plan = &plan, .number = std::ssize(courses_)});
-    arm(courses_.back());
+    arm(courses_.back(), world_.simulation().now());
     listen();
 }
 

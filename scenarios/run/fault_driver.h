@@ -4,6 +4,7 @@
 #include <deque>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -70,9 +71,14 @@ public:
     /// Sets the faults. A fault that is triggered by a message of the user's application starts
     /// waiting for that message now, unless AtEvent::since gives a later time.
     /// Requires: This function is called once, before begin(). `faults` must outlive this object.
-    void load(const std::vector<FaultPlan>& faults);
+    void load(std::span<const FaultPlan> faults);
     /// Called at the start of the faults phase.
     void begin();
+    /// Adds a further fault of the plan after begin(), which was called at the time `began`.
+    /// Requires: The fault starts at a time that has not passed. It must outlive this object.
+    void load_late(const FaultPlan& fault, sim::Instant began);
+    /// Returns true if no fault is active, and none can start any more.
+    bool are_all_over() const;
     /// Called at the end of the faults phase. Ends all faults, starts the nodes in `living`, and
     /// crashes all other nodes.
     void heal(const std::set<std::string>& living);
@@ -168,7 +174,7 @@ private:
     };
 
     void watch_responses();
-    void arm(FaultProgress& course);
+    void arm(FaultProgress& course, sim::Instant from);
     void listen();
     void end_early(FaultProgress& course);
     void resume_restarts();

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "checkers/check.h"
@@ -142,6 +143,7 @@ private:
     bool start_clients();
     void prepare_faults();
     bool do_faults();
+    bool spend_faults_phase();
     bool find_living();
     bool heal();
     void await_operator(bool is_whole);
@@ -322,10 +324,14 @@ void Run::prepare_faults() {
 }
 
 bool Run::do_faults() {
-    if (!options_.external_clients) faults_->load(plan_.reseed ? plan_.faults : branch().faults);
+    if (options_.late_branch) {
+        faults_->load(std::span(plan_.faults).first(plan_.faults.size() - 1));
+    } else if (!options_.external_clients) {
+        faults_->load(plan_.reseed ? plan_.faults : branch().faults);
+    }
     begin(model::Phase::kFaults);
     faults_->begin();
-    if (!spend_phase(plan_.phases.faults)) return false;
+    if (!spend_faults_phase()) return false;
     if (!is_serving()) return true;
     // The user of `assize serve` can add faults at any time. So end only the plan's faults now, and
     // delay healing until the real clients have finished.
@@ -333,6 +339,32 @@ bool Run::do_faults() {
     serves_after_plan_ = true;
     while (is_serving() && go_on(kStep)) continue;
     return !has_to_stop();
+}
+
+bool Run::spend_faults_phase() {
+    const sim::Instant began = simulation_.now();
+    sim::Instant end = began + plan_.phases.faults;
+    const auto go_on_until = [&](const auto& holds) {
+        while (simulation_.now() < end && !holds()) {
+            if (!go_on(std::min(kStep, end - simulation_.now()))) return;
+        }
+    };
+    if (options_.late_branch) {
+        go_on_until([&] {
+            const Plan* branch = options_.late_branch(simulation_.now() + kStep - began);
+            if (branch) faults_->load_late(branch->faults.back(), began);
+            return branch != nullptr;
+        });
+    }
+    if (plan_.phases.after_recovery && !options_.external_clients) {
+        const RecoveryCheck recovery(*world_, {world_->nodes().begin(), world_->nodes().end()});
+        go_on_until([&] {
+            return simulation_.now() > workload_->last_change() && faults_->are_all_over() &&
+                   recovery.is_whole();
+        });
+        end = std::min(end, simulation_.now() + *plan_.phases.after_recovery);
+    }
+    return spend_phase(end - simulation_.now());
 }
 
 /// Determines which nodes run after healing. All nodes run, unless the plan names a subset (the

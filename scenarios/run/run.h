@@ -97,6 +97,12 @@ struct RunOptions {
     /// caller can fork the process in this call. Returns the plan with which the run continues.
     /// Requires: The returned plan outlives the run and satisfies can_branch() in branch.h.
     std::function<const Plan&()> branch = {};
+    /// A later branch point than `branch`. If this is set, the run withholds the plan's last fault.
+    /// It calls the function before each step of the faults phase, with the time of that phase at
+    /// which the step ends, until the function returns a plan. That plan's last fault is then
+    /// added. Requires: That fault starts within the step. The plan outlives the run, and satisfies
+    /// can_branch_late() in branch.h.
+    std::function<const Plan*(sim::Duration until)> late_branch = {};
     /// Called periodically. Returns true if the user wants to stop the run.
     std::function<bool()> interrupted = {};
     bool stop_at_violation = false;                 // Stops the run when an invariant is violated.

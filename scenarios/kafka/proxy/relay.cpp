@@ -80,9 +80,13 @@ std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const 
     unanswered_.erase(unanswered_.begin(), found + 1);
     const auto response = [&] { return ResponseFrame(asked, wire::Bytes::copy_of(frame)); };
     if (const auto watched = watched_.extract(*id)) watched.mapped()(response());
-    const auto code = error == ErrorOfResponse::kRead ? response().first_error() : std::nullopt;
-    return model::rpc::Message{asked.api_key, model::MessageSide::kResponse,        peer_, *id,
-                               frame.size(),  code.value_or(wire::ErrorCode::kNone)};
+    model::rpc::Message message{asked.api_key, model::MessageSide::kResponse, peer_, *id,
+                                frame.size()};
+    if (error == ErrorOfResponse::kSkipped) return message;
+    const ResponseFrame decoded = response();
+    message.error = decoded.first_error().value_or(wire::ErrorCode::kNone);
+    message.has_records = decoded.has_records();
+    return message;
 }
 
 namespace {

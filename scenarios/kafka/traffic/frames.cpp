@@ -1,5 +1,6 @@
 #include "scenarios/kafka/traffic/frames.h"
 
+#include "model/rpc/has_records.h"
 #include "model/wire/messages/add_offsets_to_txn.h"
 #include "model/wire/messages/add_partitions_to_txn.h"
 #include "model/wire/messages/allocate_producer_ids.h"
@@ -84,6 +85,11 @@ std::optional<wire::ErrorCode> ResponseFrame::first_error() const {
           TxnOffsetCommitResponse, UpdateMetadataResponse, VoteResponse, WriteTxnMarkersResponse>(
         [&](const auto& response) { error = wire::first_error(response); });
     return error;
+}
+
+bool ResponseFrame::has_records() const {
+    const auto fetch = as<model::wire::FetchResponse>();
+    return fetch && model::rpc::has_records(*fetch);
 }
 
 }  // namespace assize::scenarios::real

@@ -59,6 +59,8 @@ public:
     /// Returns the first error in the response, or kNone. Returns std::nullopt for an invalid
     /// response, for the security APIs, and for APIs that only describe or list things.
     std::optional<model::wire::ErrorCode> first_error() const;
+    /// Returns true for a Fetch response with records.
+    bool has_records() const;
 };
 
 }  // namespace assize::scenarios::real

@@ -165,7 +165,8 @@ Scenario as_scenario(const Plan& plan) {
                             .core = plan.phases.healing.core},
                    .within = plan.phases.healing.within,
                    .heal_all_if_needed =
-                       plan.phases.healing.heal_all_if_needed ? std::optional(true) : std::nullopt},
+                       plan.phases.healing.heal_all_if_needed ? std::optional(true) : std::nullopt,
+                   .after_recovery = plan.phases.after_recovery},
         .faults = plan.faults,
         .expect = plan.expect,
         .expected_caveats = plan.expected_caveats,

@@ -262,6 +262,10 @@ Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
         field<&P::heal_all_if_needed, FlagCodec>(
             "heal_all_if_needed",
             "start all nodes if the healed ones cannot serve a partition; default: false"),
+        field<&P::after_recovery, DurationCodec<0>>(
+            "after_recovery",
+            "end the faults phase early, this long after all faults have ended and the cluster has "
+            "recovered; default: never"),
     };
 }
 

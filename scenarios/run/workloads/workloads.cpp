@@ -77,8 +77,15 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
     }
     sim::Simulation& simulation = world.simulation();
     const sim::Instant faults_begin = simulation.now() + world.plan().phases.warm_up;
+    sim::Instant& last = workload->last_change_;
+    for (const ProducerPlan& producer : world.plan().producers) {
+        if (producer.rule) last = std::max(last, simulation.now() + producer.rule->from);
+        if (!producer.sends.empty())
+            last = std::max(last, simulation.now() + producer.sends.front().at);
+    }
     for (Step& step : std::exchange(workload->steps_, {})) {
         if (step.time) {
+            last = std::max(last, faults_begin + *step.time);
             simulation.at(faults_begin + *step.time, std::move(step.act));
         } else {
             step.act();

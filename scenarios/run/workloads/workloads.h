@@ -26,6 +26,8 @@ public:
     static sim::Result<std::unique_ptr<Workloads>, std::string> start(World& world,
                                                                       ClientLibrary& clients);
 
+    /// Returns the last planned time at which a client starts, begins to send, or leaves its group.
+    sim::Instant last_change() const { return last_change_; }
     /// Tells all producers to send no more records.
     void stop_sending();
     bool sends_have_ended() const;
@@ -78,6 +80,7 @@ private:
 
     World& world_;
     ClientLibrary& clients_;
+    sim::Instant last_change_ = sim::Instant::origin();
     std::vector<Step>
         steps_;  // The steps run only after the settings of all clients have been validated.
     std::vector<std::unique_ptr<SendingWorkload>> producers_;

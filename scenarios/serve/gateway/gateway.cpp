@@ -8,6 +8,7 @@
 #include "model/rpc/message_events.h"
 #include "model/rpc/tls.h"
 #include "model/zookeeper/jute.h"
+#include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "scenarios/serve/recorder/missing_features.h"
 #include "sim/network/events.h"
@@ -260,10 +261,11 @@ sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
     for (;;) {
         auto frame = connection->receive(fiber, std::numeric_limits<std::int32_t>::max());
         if (!frame) return frame.error();
+        const model::wire::Bytes response(std::move(*frame));
         if (!link.unanswered.empty())
-            announce(fiber, link, link.unanswered.front()->exchange, model::MessageSide::kResponse);
+            announce(fiber, link, link.unanswered.front()->exchange, &response);
         if (link.is_closed) continue;
-        pass_on(link, model::wire::Bytes(std::move(*frame)), connection->last_received());
+        pass_on(link, response, connection->last_received());
     }
 }
 
@@ -280,7 +282,7 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
             connection.assign_to(
                 world_.host_of_real_connection(header->client_id.value_or(""), fiber.host().id()));
         }
-        announce(fiber, link, request->exchange, model::MessageSide::kRequest);
+        announce(fiber, link, request->exchange, nullptr);
         link.last_sent = request;
         const auto sent = connection.send(fiber, std::move(request->frame));
         if (!sent) return;
@@ -299,10 +301,16 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
 }
 
 void Gateway::announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
-                       model::MessageSide side) {
+                       const model::wire::Bytes* response) {
     if (link.copy == 0 || !exchange.header) return;
-    fiber.incarnation().emit(model::AppMessage{to_string(exchange.header->api_key), side},
-                             {.changed = sim::Changed::kNo});
+    const model::wire::RequestHeader& header = *exchange.header;
+    const model::wire::RequestPeek asked{header.api_key, header.api_version, header.correlation_id};
+    const std::string server = world_.name_of(exchange.broker);
+    fiber.incarnation().emit(
+        model::AppMessage{to_string(header.api_key),
+                          response ? model::MessageSide::kResponse : model::MessageSide::kRequest,
+                          server, response && real::ResponseFrame(asked, *response).has_records()},
+        {.changed = sim::Changed::kNo});
     fiber.sleep(sim::Duration::nanoseconds(1));
 }
 

@@ -127,9 +127,9 @@ private:
     sim::NetworkError carry(sim::Fiber& fiber, Link& link);
     void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
     /// Emits an event for a request or response of an application instance, so that a fault that
-    /// waits for this message can start.
+    /// waits for this message can start. `response` is null for a request.
     void announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
-                  model::MessageSide side);
+                  const model::wire::Bytes* response);
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
 
     const World& world_;

@@ -24,7 +24,7 @@ Text text_of_cell(const Document::Cell& cell) {
 }
 
 Shape shape_of_cell(const Document::Cell& cell, Box box) {
-    const Paint fill = !cell.tone                ? Paint{}
+    const Paint fill = !cell.tone                ? Paint{kPaper}
                        : cell.tone == Tone::kBad ? Paint{kVermilion, 40}
                                                  : Paint{kOrange, 20};
     return {Outline::kRectangle,

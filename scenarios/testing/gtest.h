@@ -110,3 +110,14 @@ inline void assert_in_property(const char* file, int line, const Plan& plan,
             ours::check_plan_file(path, ours::gtest::options_for(__VA_ARGS__)), __FILE__, \
             __LINE__);                                                                    \
     }
+
+/// Defines a test that injects one fault at each step of a scenario file or plan file, as
+/// `assize hunt PATH --systematic --depth DEPTH` does. A fifth argument may be a CaveatPolicy. A
+/// case that is undecided fails the test.
+#define ASSIZE_SYSTEMATIC_TEST(Suite, Name, path, depth, ...)                                     \
+    TEST(Suite, Name) {                                                                           \
+        namespace ours = ::assize::scenarios;                                                     \
+        ours::gtest::expect_held(                                                                 \
+            ours::check_every_step(path, depth, ours::gtest::options_for(__VA_ARGS__)), __FILE__, \
+            __LINE__);                                                                            \
+    }

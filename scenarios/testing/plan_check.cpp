@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
+#include <optional>
 #include <utility>
 
 #include "reports/words/quoting.h"
@@ -16,7 +18,9 @@
 #include "scenarios/search/batch/results/hunt_result.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/batch/shrink/shrink.h"
+#include "scenarios/search/batch/systematic/list_cases.h"
 #include "scenarios/search/batch/workers/run_plans.h"
+#include "sim/native/os/cores.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
@@ -78,43 +82,117 @@ PlanCheck check_without_failure(const Outcome& outcome) {
     return {.result = PlanCheck::Result::kUndecided, .message = "undecided: " + outcome.why};
 }
 
+/// Returns an error if the options name an unknown guarantee or caveat.
+std::optional<std::string> check_names(const PlanCheckOptions& options) {
+    const std::string& wanted = options.property;
+    if (!wanted.empty() && !sim::contains(format::property_names(), wanted))
+        return unknown_word("guarantee", wanted, format::property_names());
+    for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {
+        for (const std::string& id : *ids) {
+            if (auto wrong = check_caveat_id(id)) return wrong;
+        }
+    }
+    return std::nullopt;
+}
+
+AttemptLimits limits_of_check(const PlanCheckOptions& options) {
+    return {.judged = options.property.empty() ? Judged::kAsRun : Judged::kAll,
+            .caveats = options.caveats};
+}
+
+const Failure* failure_to_report(const Outcome& outcome, const PlanCheckOptions& options) {
+    return sim::find_where(outcome.failures, [&](const Failure& each) {
+        return options.property.empty() || each.property == options.property || ends_process(each);
+    });
+}
+
+struct TestedFile {
+    Plan plan;
+    std::vector<ProducerPlan> endless_producers = {};
+};
+
+sim::Result<TestedFile, std::string> read_tested_file(const std::string& path) {
+    const auto in_words = [](const auto& errors) { return to_string(errors); };
+    const std::string text = TRY(os::read_whole_file(path));
+    if (is_plan(text)) return TestedFile{TRY(read_plan(text, path).map_error(in_words))};
+    const Scenario scenario = TRY(read_scenario(text, path).map_error(in_words));
+    return TestedFile{plan_of_single_run(scenario, scenario.seed),
+                      endless_producers(scenario, scenario.seed)};
+}
+
 }  // namespace
 
 PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
-    const std::string& wanted = options.property;
-    if (!wanted.empty() && !sim::contains(format::property_names(), wanted)) {
-        return failed_check(unknown_word("guarantee", wanted, format::property_names()));
-    }
-    for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {
-        for (const std::string& id : *ids) {
-            if (const auto wrong = check_caveat_id(id)) return failed_check(*wrong);
-        }
-    }
-    const Judged judged = wanted.empty() ? Judged::kAsRun : Judged::kAll;
-    const AttemptLimits limits{.judged = judged, .caveats = options.caveats};
+    if (auto wrong = check_names(options)) return failed_check(std::move(*wrong));
+    const AttemptLimits limits = limits_of_check(options);
     const Outcome outcome = run_in_worker(plan, {.limits = limits});
-    const auto failure = std::ranges::find_if(outcome.failures, [&](const Failure& each) {
-        return wanted.empty() || each.property == wanted || ends_process(each);
-    });
-    if (failure == outcome.failures.end()) return check_without_failure(outcome);
+    const Failure* failure = failure_to_report(outcome, options);
+    if (!failure) return check_without_failure(outcome);
     // If the plan failed only because an expected violation did not occur, do not shrink the plan.
     // Shrinking would remove everything, because an empty plan also lacks the violation.
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }
     const Shrunk shrunk =
-        shrink(plan, *failure, {.limits = limits, .judged = judged, .fixed = options.fixed});
+        shrink(plan, *failure, {.limits = limits, .judged = limits.judged, .fixed = options.fixed});
     return keep_for_test(shrunk, note_of(shrunk, plan), options);
 }
 
 PlanCheck check_plan_file(const std::string& path, const PlanCheckOptions& options) {
-    const auto text = os::read_whole_file(path);
-    if (!text) return failed_check(text.error());
-    const auto plan = is_plan(*text) ? read_plan(*text, path)
-                                     : read_scenario(*text, path).map([](const Scenario& scenario) {
-                                           return plan_of_single_run(scenario, scenario.seed);
-                                       });
-    return plan ? check_plan(*plan, options) : failed_check(to_string(plan.error()));
+    const auto file = read_tested_file(path);
+    return file ? check_plan(file->plan, options) : failed_check(file.error());
+}
+
+PlanCheck check_every_step(const std::string& path, int depth, const PlanCheckOptions& options) {
+    if (depth != 1 && depth != 2)
+        return failed_check(fmt::format("the depth is {}; it is 1 or 2", depth));
+    if (auto wrong = check_names(options)) return failed_check(std::move(*wrong));
+    const auto file = read_tested_file(path);
+    if (!file) return failed_check(file.error());
+    RunPlansOptions workers{.workers = os::number_of_cores(), .limits = limits_of_check(options)};
+    const auto listed = list_cases(file->plan, file->endless_producers, depth, workers);
+    if (!listed) {
+        const PlanCheck check = check_plan(file->plan, options);
+        return check.result == PlanCheck::Result::kHeld
+                   ? failed_check("the search cannot start: " + listed.error().why)
+                   : check;
+    }
+    const FaultCases& cases = listed->cases;
+    const std::size_t all = cases.all().size();
+    if (all == 0) return failed_check("the faults phase has no step");
+    std::size_t first_failed = all;
+    std::map<std::size_t, std::string> undecided;
+    workers.start = RunStart::kLastFault;
+    run_plans(
+        all, [&](std::uint64_t index) { return cases.plan(index); }, workers,
+        [&](std::size_t index, const Outcome& outcome) {
+            if (failure_to_report(outcome, options)) {
+                first_failed = std::min(first_failed, index);
+            } else if (const PlanCheck check = check_without_failure(outcome);
+                       check.result != PlanCheck::Result::kHeld) {
+                undecided[index] = check.message;
+            }
+            return first_failed;
+        });
+    const auto in_words = [&](std::size_t index) {
+        const FaultCase& one = cases.all()[index];
+        return fmt::format("Case {} of {} ({} at {})", index + 1, all, one.fault.name,
+                           to_words(one.step));
+    };
+    if (first_failed < all) {
+        PlanCheck check = check_plan(cases.plan(first_failed), options);
+        check.message = fmt::format("{} failed.\n\n{}", in_words(first_failed), check.message);
+        check.result = PlanCheck::Result::kFailed;
+        return check;
+    }
+    if (undecided.empty()) return {.result = PlanCheck::Result::kHeld};
+    const auto& [index, why] = *undecided.begin();
+    return {.result = PlanCheck::Result::kUndecided,
+            .message = fmt::format("{} is {}\nUndecided cases: {}\nReproduce:  {} hunt {} "
+                                   "--systematic --depth {} --seed {} --case {}\n",
+                                   in_words(index), why, undecided.size(),
+                                   reports::for_shell(options.program), reports::for_shell(path),
+                                   depth, file->plan.seed, index + 1)};
 }
 
 }  // namespace assize::scenarios

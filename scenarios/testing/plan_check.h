@@ -36,4 +36,9 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options);
 /// Like check_plan(), for a plan file or a scenario file. A scenario runs with its own seed.
 PlanCheck check_plan_file(const std::string& path, const PlanCheckOptions& options);
 
+/// Runs the cases of `assize hunt PATH --systematic --depth DEPTH` with the file's own seed, and
+/// reports the first case that fails as check_plan() does. The result is undecided if a case was
+/// not tried or not decided.
+PlanCheck check_every_step(const std::string& path, int depth, const PlanCheckOptions& options);
+
 }  // namespace assize::scenarios

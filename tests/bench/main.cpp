@@ -23,10 +23,15 @@ struct Benchmark {
 };
 
 constexpr Benchmark kBenchmarks[]{
-    {"kernel", measure_kernel, print_kernel},       {"cluster", measure_cluster, print_cluster},
-    {"checkers", measure_checkers, print_checkers}, {"timeline", measure_timeline, print_timeline},
-    {"serve", measure_serve, print_serve},          {"audit", measure_audit, print_audit},
-    {"proxy", measure_proxy, print_proxy},          {"kafka", measure_kafka, print_kafka},
+    {"kernel", measure_kernel, print_kernel},
+    {"cluster", measure_cluster, print_cluster},
+    {"checkers", measure_checkers, print_checkers},
+    {"timeline", measure_timeline, print_timeline},
+    {"serve", measure_serve, print_serve},
+    {"audit", measure_audit, print_audit},
+    {"proxy", measure_proxy, print_proxy},
+    {"kafka", measure_kafka, print_kafka},
+    {"systematic", measure_systematic, print_systematic},
 };
 
 }  // namespace
@@ -42,8 +47,8 @@ int main(int argc, char** argv) {
         kBenchmarks, arguments.empty() ? std::string_view() : arguments[0], &Benchmark::name);
     if (benchmark == std::end(kBenchmarks)) {
         fmt::print(stderr,
-                   "usage: assize-bench kernel|cluster|checkers|timeline|serve|audit|proxy|kafka "
-                   "[--json]\n");
+                   "usage: assize-bench kernel|cluster|checkers|timeline|serve|audit|proxy|kafka|"
+                   "systematic [--json]\n");
         return 64;
     }
     const std::optional<Figures> figures = benchmark->measure();

@@ -29,6 +29,9 @@ void print_serve(const Figures& figures);
 std::optional<Figures> measure_audit();
 void print_audit(const Figures& figures);
 
+std::optional<Figures> measure_systematic();
+void print_systematic(const Figures& figures);
+
 std::optional<Figures> measure_proxy();
 void print_proxy(const Figures& figures);
 

@@ -11,7 +11,8 @@ import sys
 from pathlib import Path
 
 USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
-COMPILED = ["kernel", "cluster", "checkers", "timeline", "serve", "audit", "proxy", "kafka"]
+COMPILED = ["kernel", "cluster", "checkers", "timeline", "serve", "audit", "proxy", "kafka",
+            "systematic"]
 SCRIPTS = ["hunt", "scale", "service", "virtual"]
 
 

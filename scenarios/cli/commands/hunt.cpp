@@ -18,8 +18,8 @@ void add_merging(Command& command, HuntSettings& options) {
 }  // namespace
 
 void add_hunt(Command& command) {
-    auto& options =
-        command.define("hunt", run_hunt, "Search for failures in many runs with random faults");
+    auto& options = command.define(
+        "hunt", run_hunt, "Search for failures with random faults, or with a fault at every step");
     command.footer(
         "To test your own application, add -- COMMAND [ARG...] after the options. Assize starts "
         "it\n"
@@ -29,16 +29,28 @@ void add_hunt(Command& command) {
 
     const auto add = [&](const char* name, std::string& value, const char* meaning,
                          const char* type) {
-        command.option(name, type, value, meaning)->take_last();
+        return command.option(name, type, value, meaning)->take_last();
     };
     command.option("scenario", "SCENARIO...", options.paths,
                    "Scenarios or plans to run with new seeds (default: random clusters)");
     add("--budget", options.budget,
         "Stop after this real time, including shrinking (default without --runs: 5m)", "TIME");
+    command.flag(
+        "--systematic", options.systematic,
+        "Inject one fault at each step of the scenario in turn (the default with COMMAND)");
+    add("--depth", options.depth, "With 2, also inject a second fault at each step of a recovery",
+        "N");
+    CLI::Option* from_case =
+        add("--from-case", options.from_case, "Continue a systematic hunt at this case", "N");
+    add("--case", options.only_case,
+        "Run only this case of a systematic hunt, and draw its timeline", "N")
+        ->excludes(from_case);
     add("--runs", options.runs, "Stop after N runs", "N");
     add("--max-fail", options.max_fail, "Stop after N new kinds of failure", "N");
     add("--seed", options.seed,
-        "The first seed; 'commit' derives it from the git revision (default: random)", "N");
+        "The first seed; 'commit' derives it from the git revision (default: random, or 1 with "
+        "--systematic)",
+        "N");
     add("-j,--jobs", options.workers,
         "Parallel runs (default: one per core, or up to 20 per core with COMMAND)", "N");
     add("--shard", options.shard,

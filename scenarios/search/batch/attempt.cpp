@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <memory>
 #include <utility>
 
 #include "checkers/core/checker_assert.h"
+#include "model/events/trial.h"
 #include "reports/story/headline.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/search/batch/differences.h"
@@ -121,6 +123,31 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }
 
+/// Collects the faults that have started. The plan that was given to attempt() does not show them,
+/// because the run may branch to another plan.
+struct StartedFaults final : sim::TraceSubscriber {
+    explicit StartedFaults(sim::Trace& of_run) : trace(of_run) { trace.subscribe(*this); }
+    ~StartedFaults() override { trace.unsubscribe(*this); }
+    void on_event(const sim::Event& event) override {
+        if (const auto* began = event.as<model::FaultBegan>()) kinds[began->fault] = began->action;
+    }
+    bool takes_run(const sim::Event&) override { return true; }
+
+    sim::Trace& trace;
+    std::map<std::int64_t, std::string> kinds;  // By the index in Plan::faults.
+};
+
+void set_effects_of_faults(Outcome& outcome, const RunResult& result,
+                           std::map<std::int64_t, std::string> started) {
+    for (const RunError& error : result.errors) {
+        if (error.kind != RunError::Kind::kIdleFault) continue;
+        outcome.idle_faults.push_back(error.fault);
+        started.erase(error.fault);
+    }
+    for (const reports::IdleFault& each : result.idle_faults) started.erase(each.fault);
+    for (auto& [index, kind] : started) outcome.fired.push_back(std::move(kind));
+}
+
 /// Adds an observer to a run. `observer` is valid from the start of the run until its verdict.
 template <class Observer, class... Arguments>
 void observe_with(const Observer*& observer, RunOptions& options, const Arguments&... arguments) {
@@ -195,6 +222,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     const WitnessShapes* shapes = nullptr;
     const ProbeRecorder* probes = nullptr;
     const RaceRecorder* recorder = nullptr;
+    const StartedFaults* started = nullptr;
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.caveats = limits.caveats;
@@ -202,7 +230,14 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     observe_with(shapes, options);
     observe_with(probes, options);
+    observe_with(started, options);
+    std::map<std::int64_t, std::string> fired;
     observe_with(recorder, options, plan.faults);
+    const StepRecorder* steps = nullptr;
+    const auto after_fault = limits.steps == ListedSteps::kAfterLastFault
+                                 ? std::optional<std::int64_t>(std::ssize(plan.faults) - 1)
+                                 : std::nullopt;
+    if (limits.steps != ListedSteps::kNone) observe_with(steps, options, after_fault);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
         outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
@@ -212,10 +247,12 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
             outcome.doubts.push_back(
                 {.property = each.name, .signature = {}, .summary = each.summary});
         }
+        fired = started->kinds;
         outcome.probes = probes->reached();
         for (const std::string& race : recorder->reached()) outcome.probes.push_back(race);
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
         outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
+        if (steps) outcome.steps = steps->samples();
     };
     Symptoms symptoms;
     const RunResult result =
@@ -224,9 +261,8 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     outcome.stats = result.stats;
     outcome.run_impact = result.verdict.run_impact;
     outcome.advice = result.verdict.advice;
-    for (const RunError& error : result.errors) {
-        if (error.kind == RunError::Kind::kIdleFault) outcome.idle_faults.push_back(error.fault);
-    }
+    outcome.has_random_faults = std::ranges::any_of(plan.faults, &FaultPlan::drawn);
+    set_effects_of_faults(outcome, result, std::move(fired));
     set_ending(outcome, result);
     if (limits.compares && result.target && outcome.has_verdict() && !result.stopped_early)
         compare_with_model(outcome, plan, result.target->version, symptoms, options);

@@ -34,6 +34,9 @@ inline int slowness_of(const Plan& plan) {
     return has_real_processes(plan) ? kSlownessOfRealRuns : 1;
 }
 
+/// The steps that a run lists in Outcome::steps.
+enum class ListedSteps : std::uint8_t { kNone, kAll, kAfterLastFault };
+
 /// Limits of one run of a hunt.
 struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
@@ -48,6 +51,7 @@ struct AttemptLimits {
     /// If true, a plan with real processes also fails if the model behaves differently (see
     /// differences.h).
     bool compares = false;
+    ListedSteps steps = ListedSteps::kNone;
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;

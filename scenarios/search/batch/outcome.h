@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
+#include "scenarios/search/batch/systematic/steps.h"
 #include "sim/sentence.h"
 
 namespace assize::scenarios {
@@ -70,6 +71,9 @@ struct Outcome {
     std::vector<Failure> doubts = {};
     /// The guarantee or the limit that `why` is about, if any. A hunt groups its runs by this name.
     std::string undecided = {};
+    std::vector<std::string> fired = {};  // The kind of each fault that had an effect.
+    bool has_random_faults = false;
+    std::vector<StepSamples> steps = {};  // See AttemptLimits::steps.
 
     /// Returns true if the run reached its end and was checked.
     bool has_verdict() const {

@@ -48,6 +48,7 @@ Failure difference(const Outcome& first, const Outcome& second) {
 Findings::Findings(const HuntOptions& options) : options_(options) {
     result_.seed = options.seed;
     result_.parts = {{.command = options.command, .shard = options.shard}};
+    if (options.systematic) result_.systematic = options.systematic->cases;
 }
 
 void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
@@ -56,6 +57,9 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
     result_.events += static_cast<std::int64_t>(outcome.stats.events);
     result_.virtual_time += outcome.stats.virtual_time;
+    for (const std::string& kind : outcome.fired) ++result_.fired[kind];
+    result_.has_random_faults |= outcome.has_random_faults;
+    if (result_.systematic) result_.systematic->add(seed - options_.seed, outcome);
     for (const std::string& probe : outcome.probes) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
@@ -89,7 +93,9 @@ void Findings::add_failure(std::uint64_t seed, const Failure& failure, const Out
         const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
         if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
     }
-    if (!kind) kind = &add_kind(failure, options_.source.plan(seed), nullptr, outcome);
+    if (!kind)
+        kind = &add_kind(failure, options_.source.plan(seed), options_.source.reproduce(seed),
+                         outcome);
     const auto shortest = shortest_.find(failure.signature);
     if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
         shortest->second = {options_.source.plan(seed), outcome.stats.events};
@@ -130,7 +136,7 @@ void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outc
         add_known(corpus_entry, failure, outcome);
         return;
     }
-    add_kind(failure, corpus_entry.plan, &corpus_entry, outcome);
+    add_kind(failure, corpus_entry.plan, replay_command(corpus_entry), outcome);
     report();
 }
 
@@ -149,15 +155,17 @@ FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure&
                     .fault_lines = fault_lines_of(corpus_entry.plan)});
 }
 
-void Findings::add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
+void Findings::add_difference(const HuntJobs& jobs, std::uint64_t job, const Outcome& first,
                               const Outcome& second) {
     const Failure failure = difference(first, second);
     FailureKind* kind = find_kind(result_.kinds, failure);
-    if (!kind) kind = &add_kind(failure, plan, replayed, first);
-    if (replayed) {
+    const std::string command = jobs.is_replay(job) ? replay_command(jobs.corpus_entry(job))
+                                                    : options_.source.reproduce(jobs.seed(job));
+    if (!kind) kind = &add_kind(failure, jobs.plan(job), command, first);
+    if (jobs.is_replay(job)) {
         ++kind->runs;
     } else {
-        add_seed(*kind, plan.seed);
+        add_seed(*kind, jobs.seed(job));
     }
     if (kind->runs == 1) report();
 }
@@ -169,9 +177,7 @@ void Findings::report() const {
 /// Adds a new kind of failure. Saves its plan in the corpus immediately, because the hunt can end
 /// at any time.
 FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
-                                const CorpusEntry* replayed, const Outcome& outcome) {
-    const std::string command =
-        replayed ? replay_command(*replayed) : options_.source.reproduce(plan.seed);
+                                const std::string& command, const Outcome& outcome) {
     FailureKind& kind = result_.kinds.emplace_back(FailureKind{.failure = failure,
                                                                .trace_hash = outcome.trace_hash,
                                                                .reproduce = command,

@@ -18,9 +18,8 @@ public:
 
     void add_fresh(std::uint64_t seed, const Outcome& outcome);
     void add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome);
-    /// Records a run that produced a different trace when it was repeated. `replayed` is the corpus
-    /// entry that the plan came from, or null for a new seed.
-    void add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
+    /// Records a run that produced a different trace when it was repeated.
+    void add_difference(const HuntJobs& jobs, std::uint64_t job, const Outcome& first,
                         const Outcome& second);
     /// Replaces the plan of a kind of failure with a smaller plan.
     void add_shrunk(std::size_t kind, Shrunk shrunk);
@@ -42,7 +41,7 @@ private:
     };
 
     void add_failure(std::uint64_t seed, const Failure& failure, const Outcome& outcome);
-    FailureKind& add_kind(const Failure& failure, const Plan& plan, const CorpusEntry* replayed,
+    FailureKind& add_kind(const Failure& failure, const Plan& plan, const std::string& command,
                           const Outcome& outcome);
     FailureKind& add_known(const CorpusEntry& corpus_entry, const Failure& failure,
                            const Outcome& outcome);

@@ -95,6 +95,7 @@ RunPlansOptions workers_for(const HuntOptions& options) {
                             .limits = options.of_run,
                             .wall_seconds = options.wall_seconds_of_run};
     if (options.ranks) workers.poll_ms = kRankPollMs;
+    if (options.systematic) workers.start = RunStart::kLastFault;
     return workers;
 }
 
@@ -171,17 +172,17 @@ std::optional<std::uint64_t> Hunt::next_job() {
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
     if (!jobs_.is_within_runs(next_)) return std::nullopt;
+    if (const auto& search = options_.systematic;
+        search && !search->goes_on && jobs_.case_of(next_) >= search->cases.cases.size())
+        return std::nullopt;
     return next_++;
 }
 
 void Hunt::add(std::uint64_t job, Outcome outcome) {
     if (const auto first = first_outcomes_.extract(job)) {
         ++findings_.result().repeated;
-        if (!is_same(first.mapped(), outcome)) {
-            findings_.add_difference(jobs_.plan(job),
-                                     jobs_.is_replay(job) ? &jobs_.corpus_entry(job) : nullptr,
-                                     first.mapped(), outcome);
-        }
+        if (!is_same(first.mapped(), outcome))
+            findings_.add_difference(jobs_, job, first.mapped(), outcome);
         return;
     }
     const std::size_t kinds_before = findings_.result().kinds.size();
@@ -208,11 +209,12 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
 
 /// Returns true if the hunt uses scenario files and some runs lost records. Returns false for a
 /// hunt on random clusters. Each run of such a hunt has a different configuration, so the losses
-/// have no common explanation. Also returns false if the runs are real, and therefore expensive.
+/// have no common explanation. Also returns false if the runs are real, and therefore expensive, or
+/// if the hunt is systematic, because its cases already have single faults.
 bool Hunt::has_losses_to_explain() const {
     const auto& seeds = findings_.result().loss_seeds;
     return !seeds.empty() && !options_.source.file(seeds.front()).empty() &&
-           !options_.has_real_processes;
+           !options_.has_real_processes && !options_.systematic;
 }
 
 void Hunt::explain_losses() {

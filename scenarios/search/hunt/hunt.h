@@ -26,6 +26,16 @@ struct PlanSource {
     /// Returns the path of the scenario file from which a seed's plan is made. Returns an empty
     /// string if the plan does not come from a file.
     std::function<std::string(std::uint64_t seed)> file;
+    /// For a systematic hunt in a scenario, the result of endless_producers() for the first seed.
+    std::vector<ProducerPlan> endless_producers = {};
+};
+
+/// The options of a systematic hunt. Its case number N takes the place of the Nth seed.
+struct SystematicOptions {
+    /// The state of the cases before the first run. Those of an application are added later.
+    CaseResults cases;
+    std::uint64_t skipped = 0;  // The number of cases before --from-case.
+    bool goes_on = false;       // True if runs with random faults follow the last case.
 };
 
 /// A hunt ends as soon as it reaches any of these limits. An empty value means no limit.
@@ -66,6 +76,7 @@ struct HuntOptions {
     /// longer.
     bool has_real_processes = false;
     std::function<std::string(const Plan&, const Failure&)> hint = {};  // See FailureKind::hint.
+    std::optional<SystematicOptions> systematic = std::nullopt;
 };
 
 /// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.
@@ -73,7 +84,9 @@ class HuntJobs {
 public:
     /// Requires: `options` outlives this object.
     explicit HuntJobs(const HuntOptions& options)
-        : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
+        : options_(options),
+          replays_(options.shard.index == 0 ? options.corpus.size() : 0),
+          skipped_(options.systematic ? options.systematic->skipped : 0) {}
 
     std::uint64_t first_new_job() const { return replays_; }
     bool is_replay(std::uint64_t job) const { return job < replays_; }
@@ -82,8 +95,12 @@ public:
     std::uint64_t run(std::uint64_t job) const { return job - replays_; }
     std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
     std::uint64_t seed_of_run(std::uint64_t number) const {
-        return options_.seed + number * options_.shard.count + options_.shard.index;
+        const auto [index, count] = options_.shard;
+        const std::uint64_t first = skipped_ + (index + count - skipped_ % count) % count;
+        return options_.seed + first + number * count;
     }
+    /// Returns the index of the job's case in a systematic hunt.
+    std::uint64_t case_of(std::uint64_t job) const { return seed(job) - options_.seed; }
     /// Returns the plan of a job. A corpus plan lists its failure as expected, so its run would
     /// pass. This function removes the expectation, because the hunt must still report the failure.
     Plan plan(std::uint64_t job) const;
@@ -92,12 +109,13 @@ public:
     /// earlier runs of the other shards count.
     bool is_within_runs(std::uint64_t job) const {
         const auto& runs = options_.limits.runs;
-        return is_replay(job) || !runs || std::cmp_less(seed(job) - options_.seed, *runs);
+        return is_replay(job) || !runs || std::cmp_less(case_of(job) - skipped_, *runs);
     }
 
 private:
     const HuntOptions& options_;
     const std::uint64_t replays_;
+    const std::uint64_t skipped_;
 };
 
 /// Runs the plans of the corpus and then new seeds, and groups the failures by signature. The plan

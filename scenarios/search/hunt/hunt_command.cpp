@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
@@ -26,6 +27,7 @@
 #include "scenarios/launch/load_plan.h"
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/run/exit_code.h"
@@ -35,9 +37,11 @@
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/hunt/app/app_hunt.h"
 #include "scenarios/search/hunt/corpus.h"
+#include "scenarios/search/hunt/fault_map.h"
 #include "scenarios/search/hunt/hunt.h"
 #include "scenarios/search/hunt/hunt_json.h"
 #include "scenarios/search/hunt/hunt_report.h"
+#include "scenarios/search/hunt/systematic_source.h"
 #include "scenarios/serve/app/programs.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/stopwatch.h"
@@ -73,6 +77,7 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
     write(folder / kHuntFile, to_hunt_json(result, git));
     write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder}),
                                    "assize hunt"));
+    if (result.systematic) write(folder / kFaultMapFile, fault_map_svg(*result.systematic));
     if (!junit.empty()) write(junit, to_junit(result, format::property_names(), git, trouble));
     return errors;
 }
@@ -126,6 +131,12 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     }
     if (runs_that_ended(result, kOverLimit) > 0) {
         return {ExitCode::kUndecided, "a run exceeded its limits"};
+    }
+    if (const auto& search = result.systematic; search && search->is_required) {
+        const std::int64_t left = search->count(CaseState::kRemains) +
+                                  (demands.all_parts ? search->count(CaseState::kElsewhere) : 0);
+        if (left > 0 || search->lacks_second_faults)
+            return {ExitCode::kUndecided, "the search has not tried all its cases"};
     }
     return {};
 }
@@ -269,11 +280,42 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
     return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
 }
 
-AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hunt) {
+/// Returns the start of a command line of this program that judges a run as the hunt does.
+std::vector<std::string> own_command(const char* name, const HuntSettings& settings) {
     std::error_code ignored;
-    std::vector<std::string> words{std::filesystem::read_symlink("/proc/self/exe", ignored),
-                                   "serve", "--quiet"};
+    std::vector<std::string> words{fs::read_symlink("/proc/self/exe", ignored), name};
     for (const std::string& each : permission_arguments()) words.push_back(each);
+    if (settings.strict) words.emplace_back("--strict");
+    for (const std::string& id : settings.caveats.allowed) words.push_back("--allow=" + id);
+    for (const std::string& id : settings.caveats.denied) words.push_back("--deny=" + id);
+    return words;
+}
+
+/// Saves the plan of the case that --case names, and replaces this process by the command `words`,
+/// which runs that plan.
+ExitCode run_one_case(const Plan& plan, std::vector<std::string> words,
+                      const HuntSettings& settings, const CommonOptions& common) {
+    const fs::path folder = settings.folder({});
+    const fs::path file = folder / fmt::format("case-{}.toml", settings.only_case);
+    if (const auto written = os::write_whole_file(file, to_toml(plan, Defaults::kOmitted));
+        !written)
+        return print_error(ExitCode::kCannotWrite, written.error());
+    words.insert(words.end(),
+                 {file.string(), "--out=" + folder.string(), "--color=" + common.color});
+    if (common.json) words.emplace_back("--json");
+    if (common.quiet) words.emplace_back("--quiet");
+    if (common.verbose) words.emplace_back("--verbose");
+    if (!settings.command.empty()) words.insert(words.end(), {"--port=0", "--"});
+    words.insert(words.end(), settings.command.begin(), settings.command.end());
+    auto arguments = sim::collect<char*>(
+        words, [](const std::string& each) { return const_cast<char*>(each.c_str()); });
+    arguments.push_back(nullptr);
+    execv(arguments.front(), arguments.data());
+    return print_error(ExitCode::kInternal, "cannot start " + words.front());
+}
+
+AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hunt) {
+    std::vector<std::string> words = own_command("serve", settings);
     std::string rest = policy_options(settings.caveats, settings.strict) + permission_options();
     std::vector<std::string> clock;
     if (permissions().commands) rest += " " + words.emplace_back("--allow-commands");
@@ -284,9 +326,6 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     if (settings.virtual_time) rest += " " + clock.emplace_back("--virtual-time");
     words.insert(words.end(), clock.begin(), clock.end());
     if (!settings.virtual_time && serve::has_fixed_port(*hunt.source.plan(0).app)) hunt.workers = 1;
-    if (settings.strict) words.emplace_back("--strict");
-    for (const std::string& id : settings.caveats.allowed) words.push_back("--allow=" + id);
-    for (const std::string& id : settings.caveats.denied) words.push_back("--deny=" + id);
     SessionPool::Options sessions{
         .serve = std::move(words),
         .command = settings.command,
@@ -298,6 +337,12 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
             std::move(clock)};
 }
 
+ExitCode print_rejection(const NoHunt& rejection) {
+    fmt::print(stderr, "{}", rejection.output);
+    return print_error(static_cast<ExitCode>(rejection.exit_status),
+                       "the hunt cannot start: " + rejection.why);
+}
+
 ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions& common) {
     if (settings.all_probes) {
         return print_error(ExitCode::kUsage, "--all-probes does not work with -- COMMAND");
@@ -307,6 +352,11 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     if (const auto checked = serve::check_programs(given->source.plan(0).app); !checked)
         return print_error_lines(checked.error().code, checked.error().why);
     AppHuntOptions options = application_options(settings, std::move(*given));
+    if (!settings.only_case.empty()) {
+        const auto plan = plan_of_application_case(options);
+        if (plan) return run_one_case(*plan, options.sessions.serve, settings, common);
+        return print_rejection(plan.error());
+    }
     const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
     const InterruptGuard interrupt_guard;
     std::optional<ProgressLine> progress(std::in_place, common, "hunting");
@@ -321,9 +371,7 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
         fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
     const CommonOptions only_summary{.quiet = true, .summary = common.summary};
     print_document(hunt_document(nothing, {.trouble = rejection.why}), only_summary);
-    fmt::print(stderr, "{}", rejection.output);
-    return print_error(static_cast<ExitCode>(rejection.exit_status),
-                       "the hunt cannot start: " + rejection.why);
+    return print_rejection(rejection);
 }
 
 /// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
@@ -377,6 +425,11 @@ std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) 
     return std::nullopt;
 }
 
+/// Returns the command of a systematic hunt, which determines its cases, or an empty string.
+std::string search_of(const HuntResult& result) {
+    return result.systematic ? result.systematic->command : "";
+}
+
 bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
     return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
            one.parts.end();
@@ -403,7 +456,12 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (ranks && settings.workers.empty()) settings.workers = "1";
     auto options =
         settings.is_real() ? settings.real_options(settings, common) : hunt_options(settings);
+    if (options && settings.systematic) options = with_systematic_source(std::move(*options));
     if (!options) return print_error(options.error());
+    if (!settings.only_case.empty()) {
+        return run_one_case(options->source.plan(options->seed + options->systematic->skipped),
+                            own_command("run", settings), settings, common);
+    }
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
     // Catch the SIGTERM that mpirun sends, so that this process keeps running. If this process
@@ -425,6 +483,12 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
         if (merged && has_same_seeds(*merged, *part)) {
             return print_error(ExitCode::kBadInput,
                                fmt::format("{} has the same seeds as an earlier shard", path));
+        }
+        if (merged && search_of(*merged) != search_of(*part)) {
+            return print_error(
+                ExitCode::kBadInput,
+                fmt::format("{} is not a part of the same systematic hunt as the earlier shards",
+                            path));
         }
         if (merged) {
             merge(*merged, *part);

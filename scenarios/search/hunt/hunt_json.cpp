@@ -50,13 +50,49 @@ static void members(JsonMembers& json, FailureKind& kind) {
 }
 
 static void members(JsonMembers& json, SessionCounts& sessions) {
-    json.required("fired", sessions.fired);
     json.optional("app_unchecked", sessions.is_app_unchecked, sessions.is_app_unchecked);
     for (const auto& [name, set] :
          {std::pair("unchecked", &sessions.unchecked), {"notes", &sessions.notes}}) {
         std::vector<std::string> list(set->begin(), set->end());
         json.required(name, list);
         set->insert(list.begin(), list.end());
+    }
+}
+
+static void members(JsonMembers& json, CaseEffect& effect) {
+    json.required("state", effect.state);
+    json.if_any("impact", effect.impact);
+    json.optional("records", effect.records, effect.records > 0);
+    json.optional("reprocessed", effect.reprocessed, effect.reprocessed > 0);
+    json.optional("failed_sends", effect.failed_sends, effect.failed_sends > 0);
+    json.optional("outage_ms", effect.outage, effect.outage > sim::Duration::zero());
+}
+
+static void members(JsonMembers& json, CaseResult& one) {
+    json.required("step", one.step);
+    json.required("fault", one.fault);
+    json.optional("after", one.after, one.after > 0);
+    members(json, one.effect);
+}
+
+static void members(JsonMembers& json, CaseResults& results) {
+    std::int64_t cases = std::ssize(results.cases);
+    std::int64_t tried = results.tried();
+    bool is_complete = results.is_complete();
+    json.required("depth", results.depth);
+    json.required("cases", cases);
+    json.required("tried", tried);
+    json.required("complete", is_complete);
+    json.required("command", results.command);
+    json.required("required", results.is_required);
+    json.required("lacks_second_faults", results.lacks_second_faults);
+    json.required("random_runs", results.random_runs);
+    json.required("not_varied", results.not_varied);
+    json.required("without_faults", results.without_faults);
+    json.required("results", results.cases);
+    for (const CaseResult& each : results.cases) {
+        if (each.after < 0 || each.after > std::ssize(results.cases))
+            json.member("results").reject("a list of cases that follow one another");
     }
 }
 
@@ -114,7 +150,11 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.required("errors", result.errors);
     json.required("interrupted", result.interrupted);
     json.required("parts", result.parts);
+    json.optional("fired", result.fired);
+    json.optional("has_random_faults", result.has_random_faults);
     json.if_any("sessions", result.sessions);
+    if (result.sessions) json.member("sessions").required("fired", result.fired);
+    json.if_any("systematic", result.systematic);
 }
 
 std::string to_hunt_json(HuntResult result, const std::string& git) {

@@ -21,6 +21,7 @@
 #include "scenarios/search/batch/attempt.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/hunt/fault_map.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios {
@@ -97,10 +98,16 @@ public:
         add_losses();
         add_caveats();
         add_open_runs();
-        add_sessions();
+        if (result_.systematic) add_case_sections(document_, result_);
+        add_tested();
+        if (result_.systematic && options_.folder) add_fault_maps(document_, *result_.systematic);
         add_coverage();
         document_.footer();
         if (!options_.page.empty()) document_.code("Report", options_.page);
+        if (!options_.page.empty() && result_.systematic) {
+            document_.code("Fault map",
+                           std::filesystem::path(options_.page).replace_filename(kFaultMapFile));
+        }
         for (const std::string& each : commands_of(result_.parts))
             document_.code("Reproduce", each);
         return std::move(document_);
@@ -110,8 +117,15 @@ private:
     std::string runs(std::int64_t count) const {
         return count_of(count, result_.sessions ? "session" : "run");
     }
+    /// Returns the number of runs that are no cases of a systematic search.
+    std::int64_t random_runs() const {
+        const auto& search = result_.systematic;
+        return search ? search->random_runs : result_.runs;
+    }
     std::string share(std::int64_t count) const {
-        return fmt::format("{} of {}", grouped(std::min(count, result_.runs)), runs(result_.runs));
+        return fmt::format("{} of {}", grouped(std::min(count, result_.runs)),
+                           result_.systematic && random_runs() == 0 ? count_of(result_.runs, "case")
+                                                                    : runs(result_.runs));
     }
     /// Returns true if the hunt generated random clusters. Some of these clusters are deliberately
     /// unsafe.
@@ -122,22 +136,31 @@ private:
     Document result_line() const {
         if (!result_.kinds.empty()) return failure_line();
         const std::string all = runs(result_.runs + result_.replayed);
+        const auto& search = result_.systematic;
+        const bool has_cases = search && search->tried() > 0;
         if (!options_.trouble.empty() || !result_.errors.empty()) {
             return {Tone::kUnsure, "INCOMPLETE",
-                    fmt::format("no failure was found in {}, but the hunt did not pass", all)};
+                    has_cases ? coverage_in_words(*search)
+                              : fmt::format("no failure was found in {}, but the hunt did not pass",
+                                            all)};
         }
         if (result_.runs_with_loss > 0 && !is_swarm()) {
             return {Tone::kBad, "DATA LOST",
                     share(result_.runs_with_loss) + " lost acknowledged records" +
                         (options_.exit_code == ExitCode::kHeld ? " (the hunt passes)" : "")};
         }
+        const std::string passed =
+            has_cases ? coverage_in_words(*search) : "no failure was found in " + all;
         if (result_.caveats.empty() && result_.sessions && result_.sessions->is_app_unchecked) {
             return {Tone::kUnsure, "PASSED",
-                    "no failure was found in " + all +
-                        " (the results of the application were not checked)"};
+                    passed + " (the results of the application were not checked)"};
+        }
+        if (has_cases) {
+            const bool is_clean = is_clean_search(*search) && result_.caveats.empty();
+            return {is_clean ? Tone::kGood : Tone::kUnsure, "PASSED", passed};
         }
         if (result_.caveats.empty() && result_.runs_with_loss == 0)
-            return {Tone::kGood, "PASSED", "no failure was found in " + all};
+            return {Tone::kGood, "PASSED", passed};
         return {is_swarm() ? Tone::kGood : Tone::kUnsure, "PASSED",
                 "every violation in " + all + " has a known cause"};
     }
@@ -361,12 +384,27 @@ private:
 
     // --- What was tested.
 
-    void add_sessions() {
+    void add_tested() {
+        if (!result_.systematic) document_.heading("What was tested");
+        if (result_.systematic && random_runs() > 0)
+            document_.paragraph(
+                fmt::format("The hunt then made {} with random faults.", runs(random_runs())));
+        if (!result_.fired.empty() && random_runs() > 0) {
+            // Random clusters have dozens of kinds of faults.
+            if (is_swarm()) document_.heading("Faults", Document::Level::kDetail);
+            document_.paragraph("These faults had an effect: " + with_counts(result_.fired) + ".");
+        }
+        if (!result_.sessions && !result_.systematic && !is_swarm() && result_.runs > 0 &&
+            !result_.has_random_faults) {
+            document_.paragraph(
+                fmt::format("No run had a random fault, so the runs {}. Add --systematic to try "
+                            "one more fault at every step.",
+                            result_.fired.empty() ? "tested nothing but normal operation"
+                                                  : "only repeated the same faults"),
+                Tone::kUnsure);
+        }
         if (!result_.sessions) return;
         const SessionCounts& sessions = *result_.sessions;
-        document_.heading("What was tested");
-        if (!sessions.fired.empty())
-            document_.paragraph("These faults had an effect: " + with_counts(sessions.fired) + ".");
         for (const std::string& each : sessions.unchecked)
             document_.paragraph(as_sentence("Not checked: " + each));
         for (const std::string& each : sessions.notes) document_.paragraph(as_sentence(each));

@@ -19,6 +19,7 @@
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/search/batch/systematic/list_cases.h"
 #include "scenarios/serve/session_loop.h"
 #include "scenarios/serve/session_replay.h"
 #include "sim/native/os/cores.h"
@@ -101,9 +102,10 @@ PlanSource swarm_source(const PlanChoice& swarm) {
 }
 
 /// Returns a source of plans that uses the given files. The seed of a run selects one of the files,
-/// and `choice` applies to every file. If `paths` is empty, the plans use random clusters.
-sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& paths,
-                                               const PlanChoice& choice) {
+/// and `choice` applies to every file. If there is none, the plans use random clusters.
+sim::Result<PlanSource, LoadError> plan_source(const HuntSettings& settings,
+                                               const PlanChoice& choice, std::uint64_t first_seed) {
+    const std::vector<std::string>& paths = settings.paths;
     if (paths.empty()) {
         TRY(draw_chosen(choice));
         return swarm_source(choice);
@@ -111,6 +113,10 @@ sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& p
     const auto files = std::make_shared<std::vector<HuntedFile>>();
     for (const std::string& path : paths) {
         auto file = TRY(read_hunted(path, choice));
+        // A systematic hunt starts from the plan that `assize run` has.
+        if (auto* scenario = std::get_if<Scenario>(&file.content);
+            settings.systematic && scenario && scenario->hunt && !scenario->hunt->in_runs)
+            scenario->hunt.reset();
         const auto plan = TRY(with_bug(plan_with_seed(file, 1), choice.bug));
         if (plan.app) return sim::Failure(needs_command(path));
         files->push_back(std::move(file));
@@ -128,7 +134,11 @@ sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& p
         return command_for(of_run, seed);
     };
     const auto file_of = [paths](std::uint64_t seed) { return paths[seed % paths.size()]; };
-    return PlanSource{plan_for, reproduce, file_of};
+    const auto* first = std::get_if<Scenario>(&files->front().content);
+    const bool needs_producers = settings.systematic && first && !first->hunt;
+    return PlanSource{
+        plan_for, reproduce, file_of,
+        needs_producers ? endless_producers(*first, first_seed) : std::vector<ProducerPlan>()};
 }
 
 /// Returns a source of plans for the sessions of an application. Every plan has `app`. If `paths`
@@ -243,6 +253,8 @@ std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
 std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
     std::string command = "assize hunt";
     for (const std::string& path : settings.paths) command += " " + reports::for_shell(path);
+    if (settings.systematic) command += " --systematic";
+    if (!settings.depth.empty()) command += " --depth " + settings.depth;
     command += " --seed " + seed_text(seed);
     command += set_options({.path = settings.paths.empty() ? kSwarmPath : settings.paths.front(),
                             .settings = settings.settings});
@@ -263,6 +275,33 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
         command += " --budget " + reports::for_shell(settings.budget);
     return command + policy_options(settings.caveats, settings.strict) +
            given_permission_options() + application_words(settings);
+}
+
+/// Requires: `options.command` is set.
+std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptions& options) {
+    const std::string& first_case =
+        settings.only_case.empty() ? settings.from_case : settings.only_case;
+    if (!settings.is_systematic()) {
+        if (settings.depth.empty() && first_case.empty()) return std::nullopt;
+        return bad_usage("--depth, --from-case and --case need --systematic or -- COMMAND");
+    }
+    if (settings.command.empty() && (settings.paths.size() != 1 || settings.paths[0] == kSwarmPath))
+        return bad_usage("--systematic takes exactly one scenario or plan");
+    if (!settings.depth.empty() && settings.depth != "1" && settings.depth != "2")
+        return bad_usage(fmt::format("--depth is '{}'; it is 1 or 2", settings.depth));
+    std::int64_t first = 1;
+    if (auto wrong = take_number(settings.only_case.empty() ? "--from-case" : "--case", first_case,
+                                 1, first))
+        return wrong;
+    options.systematic = {
+        .cases = {.depth = settings.depth == "2" ? 2 : 1,
+                  .command = options.command,
+                  .is_required = settings.systematic},
+        .skipped = static_cast<std::uint64_t>(first - 1),
+        .goes_on = !settings.systematic || !settings.budget.empty() || !settings.runs.empty()};
+    if (first > 1)
+        options.command = with_hunt_options(options.command, fmt::format(" --from-case {}", first));
+    return std::nullopt;
 }
 
 /// Removes the plans that do not apply to this hunt from `options.corpus`. A plan does not apply if
@@ -332,7 +371,9 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
     options.workers = static_cast<int>(workers);
     if (auto wrong = take_budget(settings, limits)) return wrong;
     if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
-    return take_seed(settings.seed, options.seed);
+    // All shards and ranks of a systematic hunt must list the same cases.
+    return take_seed(settings.systematic && settings.seed.empty() ? "1" : settings.seed,
+                     options.seed);
 }
 
 std::string application_words(const HuntSettings& settings) {
@@ -365,9 +406,10 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
     if (!settings.bug.empty()) choice.bug = TRY(parse_bug(settings.bug).map_error(bad_usage));
 
-    options.source = TRY(settings.command.empty() ? plan_source(settings.paths, choice)
-                                                  : application_source(settings.paths, choice));
     options.command = command_without_limits(settings, options.seed);
+    if (auto wrong = take_systematic(settings, options)) return sim::Failure(std::move(*wrong));
+    options.source = TRY(settings.command.empty() ? plan_source(settings, choice, options.seed)
+                                                  : application_source(settings.paths, choice));
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
     options.of_run.judged = Judged::kAsRun;

@@ -36,6 +36,10 @@ struct HuntSettings {
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;
+    bool systematic = false;
+    std::string depth;
+    std::string from_case;
+    std::string only_case;
     bool virtual_time = false;
     std::optional<std::string> on;
     std::optional<std::string> clients;
@@ -50,6 +54,7 @@ struct HuntSettings {
     /// It is a pointer because only the full `assize` program links MPI.
     std::unique_ptr<Ranks> (*join_ranks)() = nullptr;
 
+    bool is_systematic() const { return systematic || !command.empty(); }
     bool is_real() const { return on || clients || compare; }
     /// Returns the folder for the results. This is `out` if it is set, and otherwise a folder for
     /// the shard below out/.

@@ -213,9 +213,10 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
                                                       const CommonOptions& common) {
     HuntOptions options = TRY(hunt_options(settings));
     const RealParts parts = TRY(find_releases(settings, options.source.plan(0), common));
-    const ScreenedSource screened{TRY(hunt_options(with_real_swarm(settings, parts))).source, parts,
-                                  options.of_run, std::max<std::size_t>(settings.paths.size(), 1),
-                                  static_cast<std::uint64_t>(settings.screen)};
+    const ScreenedSource screened{
+        TRY(hunt_options(with_real_swarm(settings, parts))).source, parts, options.of_run,
+        std::max<std::size_t>(settings.paths.size(), 1),
+        settings.systematic ? 1 : static_cast<std::uint64_t>(settings.screen)};
     for (std::uint64_t seed = 0; seed < screened.files; ++seed) {
         std::string rejection;
         screened.candidates(seed, rejection);
@@ -229,7 +230,7 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
         if (!*last || (*last)->seed != seed) *last = screened.plan(seed);
         return **last;
     };
-    options.source.reproduce = hunts_of_one_run(options);
+    if (!settings.systematic) options.source.reproduce = hunts_of_one_run(options);
     options.has_real_processes = true;
     options.of_run.compares = settings.compare;
     options.wall_seconds_of_run += settings.screen;

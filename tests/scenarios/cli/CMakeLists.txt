@@ -23,6 +23,11 @@ assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET
                    ${mpirun}
                    SLOW "*.test_a_hunt_reaches_the_same_probes_*"
                         "*.test_an_mpi_hunt_runs_the_seeds_of_a_lost_*")
+assize_script_test(systematic_hunt SCRIPT systematic_test.py LABEL cli
+                   ARGUMENTS $<TARGET_FILE:assize> $<TARGET_FILE:scenario_in_gtest> ${mpirun}
+                   SLOW "*.test_depth_two_*"
+                        "*.test_the_assertion_*"
+                        "WithDefaultTimeouts.*")
 assize_script_test(invented_errors SCRIPT invented_errors_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>
                    SLOW "*.test_each_error_hits_*")

@@ -97,7 +97,8 @@ class SameResult(unittest.TestCase):
         for subtest, path, case in self.cases():
             if not case.options:
                 with subtest:
-                    self.assert_exit_code(self.call(GTEST_PROGRAM, SCENARIO=path),
+                    self.assert_exit_code(self.call(GTEST_PROGRAM, "--gtest_filter=Scenario.*",
+                                                    SCENARIO=path),
                                           min(case.exit_code, 1))
 
     def test_pytest(self):

@@ -5,3 +5,4 @@
 #include "scenarios/testing/gtest.h"
 
 ASSIZE_SCENARIO_TEST(Scenario, passes, std::getenv("SCENARIO"))
+ASSIZE_SYSTEMATIC_TEST(EveryStep, passes, std::getenv("SCENARIO"), 1)

@@ -59,6 +59,10 @@ std::string gaps_in(const std::vector<HuntPart>& parts) {
     return fmt::format("{}", fmt::join(gaps, "; "));
 }
 
+std::string with_hunt_options(std::string command, const std::string& options) {
+    return command.insert(std::min(command.find(" -- "), command.size()), options);
+}
+
 std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
     std::map<std::string, std::uint64_t> runs;  // By command.
     for (const HuntPart& part : parts) {
@@ -70,9 +74,7 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
         const Shard& shard = std::ranges::find(parts, command, &HuntPart::command)->shard;
         const bool is_alone = std::ranges::count(parts, command, &HuntPart::command) == 1;
         if (is_alone && shard.count > 1) limits += " --shard " + as_option(shard);
-        // The words after " -- " are the application's command line, so the limits go before them.
-        const std::size_t end = std::min(command.find(" -- "), command.size());
-        commands.push_back(std::string(command).insert(end, limits));
+        commands.push_back(with_hunt_options(command, limits));
     }
     return commands;
 }
@@ -141,11 +143,14 @@ void merge(HuntResult& into, const HuntResult& part) {
     }
     if (part.sessions) {
         SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
-        add_counts(sessions.fired, part.sessions->fired);
         sessions.is_app_unchecked |= part.sessions->is_app_unchecked;
         sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
         sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
     }
+    if (part.systematic && into.systematic) into.systematic->merge(*part.systematic);
+    if (!into.systematic) into.systematic = part.systematic;
+    add_counts(into.fired, part.fired);
+    into.has_random_faults |= part.has_random_faults;
     into.trace_hash ^= part.trace_hash;
     into.events += part.events;
     into.virtual_time += part.virtual_time;

@@ -9,6 +9,7 @@
 
 #include "reports/story/story.h"
 #include "scenarios/search/batch/outcome.h"
+#include "scenarios/search/batch/results/case_results.h"
 #include "scenarios/search/batch/shard.h"
 #include "sim/time.h"
 
@@ -31,6 +32,10 @@ struct HuntPart {
 /// Describes the shards that are missing or have not finished. Returns an empty string if all
 /// shards have finished.
 std::string gaps_in(const std::vector<HuntPart>& parts);
+
+/// Adds options, each of which follows a space, to the command of a hunt. They go before the
+/// command of an application.
+std::string with_hunt_options(std::string command, const std::string& options);
 
 /// Returns one command for each hunt. Together, the commands repeat all seeds of the parts.
 std::vector<std::string> commands_of(const std::vector<HuntPart>& parts);
@@ -105,8 +110,6 @@ struct SingleFault {
 /// Additional results of a hunt that tests a real application. One run of the application against
 /// the simulated cluster is called a session.
 struct SessionCounts {
-    /// The number of faults that had an effect, by kind.
-    std::map<std::string, std::int64_t> fired = {};
     std::set<std::string> unchecked = {};  // Sentences that say what was not checked.
     std::set<std::string> notes = {};
     bool is_app_unchecked = false;  // See Verdict::is_app_unchecked.
@@ -151,6 +154,10 @@ struct HuntResult {
     /// The hunts or shards that produced this result. There is one, unless results were merged.
     std::vector<HuntPart> parts = {};
     std::optional<SessionCounts> sessions = std::nullopt;
+    std::optional<CaseResults> systematic = std::nullopt;
+    /// The number of faults that had an effect, by kind.
+    std::map<std::string, std::int64_t> fired = {};
+    bool has_random_faults = false;  // True if the plan of any run had a random fault.
     /// The lowest exit code among the runs of each scenario, by scenario name. Runs of randomly
     /// generated scenarios (the swarm) are listed under the name "".
     std::map<std::string, std::int64_t> best_exit_codes = {};

@@ -7,6 +7,22 @@
 
 namespace assize::scenarios {
 
+static void members(reports::JsonMembers& json, ObservedStep& step) {
+    json.required("client", step.client);
+    json.required("server", step.server);
+    json.nanoseconds("at", step.at);
+    json.nanoseconds("sent_by", step.sent_by);
+}
+
+static void members(reports::JsonMembers& json, StepSamples& samples) {
+    json.required("type", samples.kind.type);
+    json.required("api", samples.kind.api);
+    json.required("name", samples.kind.name);
+    json.required("client_role", samples.kind.client_role);
+    json.required("server_role", samples.kind.server_role);
+    json.required("steps", samples.steps);
+}
+
 static void members(reports::JsonMembers& json, Outcome& outcome) {
     auto ending = static_cast<std::int64_t>(outcome.ending);
     json.required("ending", ending);
@@ -28,6 +44,9 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("faults", outcome.stats.faults);
     json.required("faults_idle", outcome.stats.faults_idle);
     json.required("idle_faults", outcome.idle_faults);
+    json.required("fired", outcome.fired);
+    json.required("has_random_faults", outcome.has_random_faults);
+    json.required("steps", outcome.steps);
 }
 
 std::string to_record(Outcome outcome) {

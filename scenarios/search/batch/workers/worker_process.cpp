@@ -109,6 +109,8 @@ private:
         RunOptions options{.interrupted = [this] { return is_abandoned_; }};
         if (jobs_.start == RunStart::kBranchPoint) {
             options.branch = [&]() -> const Plan& { return fork_branches(trunk); };
+        } else if (jobs_.start == RunStart::kLastFault && late_branch_point(trunk)) {
+            options.late_branch = [&](auto until) { return fork_late_branches(trunk, until); };
         }
         const Outcome outcome = attempt(trunk, jobs_.limits, std::move(options));
         if (!is_abandoned_) respond(outcome);
@@ -121,22 +123,41 @@ private:
     /// Sooner or later, the parent receives a job that cannot continue from this point. The parent
     /// then abandons the run and returns `trunk`. The new job later runs from the beginning.
     const Plan& fork_branches(const Plan& trunk) {
-        const pid_t parent = getpid();
         do {
-            const pid_t child = fork();
-            // If fork() fails, run the job in this process instead of in a child.
-            if (child < 0) return *plan_;
-            if (child == 0) {
-                prctl(PR_SET_PDEATHSIG, SIGKILL);
-                if (getppid() != parent) _exit(0);
-                is_branch_ = true;
-                return *plan_;
-            }
-            share_fate_of(child);
-            receive();
+            if (fork_for_job()) return *plan_;
         } while (can_branch(trunk, *plan_));
         is_abandoned_ = true;
         return trunk;
+    }
+
+    /// Like fork_branches(), for the jobs whose last faults start until the given time. Returns
+    /// null in the parent, whose run goes on to the fault of the next job unless that time has
+    /// passed.
+    const Plan* fork_late_branches(const Plan& trunk, sim::Duration until) {
+        while (!is_abandoned_ && *late_branch_point(*plan_) <= until) {
+            const sim::Duration reached = *late_branch_point(*plan_);
+            if (fork_for_job()) return &*plan_;
+            is_abandoned_ = !can_branch_late(trunk, *plan_) || *late_branch_point(*plan_) < reached;
+        }
+        return nullptr;
+    }
+
+    /// Returns true in the process that must run the current job, which is this one if fork()
+    /// fails. In the parent, returns false when the job has ended and the next one has been
+    /// received.
+    bool fork_for_job() {
+        const pid_t parent = getpid();
+        const pid_t child = fork();
+        if (child < 0) return true;
+        if (child == 0) {
+            prctl(PR_SET_PDEATHSIG, SIGKILL);
+            if (getppid() != parent) _exit(0);
+            is_branch_ = true;
+            return true;
+        }
+        share_fate_of(child);
+        receive();
+        return false;
     }
 
     void receive() {

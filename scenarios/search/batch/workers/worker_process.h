@@ -22,6 +22,9 @@ enum class RunStart : std::uint8_t {
     /// scenarios/run/branch.h). It then forks for each job that can continue from that point. The
     /// outcomes are the same as with kBeginning.
     kBranchPoint,
+    /// Like kBranchPoint, for plans that differ only in their last fault. The worker forks just
+    /// before that fault starts, so the jobs should come in the order of these times.
+    kLastFault,
 };
 
 /// Describes how a worker creates and runs its jobs.

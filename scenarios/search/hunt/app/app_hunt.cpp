@@ -1,12 +1,13 @@
 #include "scenarios/search/hunt/app/app_hunt.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
 #include <limits>
 #include <map>
+#include <ranges>
+#include <set>
 #include <utility>
 
 #include "checkers/core/property_table.h"
@@ -15,10 +16,11 @@
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/search/batch/run_jobs.h"
-#include "scenarios/search/hunt/app/aimed_faults.h"
-#include "scenarios/search/hunt/app/service_faults.h"
+#include "scenarios/search/hunt/app/observed_requests.h"
+#include "scenarios/search/hunt/app/session_faults.h"
 #include "scenarios/search/hunt/app/shrink_by_sessions.h"
 #include "scenarios/search/hunt/findings.h"
+#include "scenarios/search/hunt/systematic_source.h"
 #include "scenarios/serve/app/references.h"
 #include "sim/native/os/cores.h"
 
@@ -27,9 +29,9 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondInNs = 1'000'000'000;
-/// A single fault may last for at most one sixth of the hunt's time budget. If the user gave no
+/// A single fault may last for at most one third of the hunt's time budget. If the user gave no
 /// budget, kUsualBudgetSeconds counts as the budget.
-constexpr std::int64_t kBudgetsForFault = 6;
+constexpr std::int64_t kBudgetsForFault = 3;
 constexpr std::int64_t kUsualBudgetSeconds = 300;
 /// After shrinking, a plan is run kConfirmingSessions times. The plan counts as reliable if it
 /// fails in at least this many of these sessions.
@@ -40,6 +42,10 @@ constexpr std::int64_t kSpeedOfVirtualTime = 10;
 constexpr int kShrinksOfKind = 3;
 /// The jobs from this number on are the candidates of the shrinker.
 constexpr std::uint64_t kFirstTrialJob = std::uint64_t{1} << 62U;
+/// The jobs from this number on run a case only to list the steps of its recovery.
+constexpr std::uint64_t kFirstListingJob = std::uint64_t{1} << 61U;
+/// The time that is reserved for shrinking has room for faults of this length.
+constexpr std::int64_t kAlwaysFittingSeconds = 10;
 constexpr int kNothingRanStatus = 4;
 constexpr int kUndecidedStatus = 2;
 constexpr int kCannotWriteStatus = 74;
@@ -48,13 +54,16 @@ class ApplicationHunt {
 public:
     explicit ApplicationHunt(const AppHuntOptions& options);
     sim::Result<HuntResult, NoHunt> go();
+    sim::Result<Plan, NoHunt> plan_of_case();
 
 private:
     std::optional<NoHunt> learn();
-    void note_lengths(const Plan& plan, const FaultAims& aims);
+    void make_cases(const HuntedSession& first, const checkers::ClientsSummary& seen);
     void search();
     bool start_next();
-    Plan plan_for(std::uint64_t job, sim::Duration time);
+    bool list_recoveries();
+    void note_recovery(const HuntedSession& session);
+    void add_case(const HuntedSession& session, Outcome outcome);
     bool has_enough_kinds() const;
     void on_end_of_search(const std::shared_ptr<HuntedSession>& session);
     void add(const std::shared_ptr<HuntedSession>& session);
@@ -79,10 +88,14 @@ private:
     const os::Stopwatch stopwatch_;
     SessionPool pool_{options_.sessions};
     Findings findings_{hunt_};
-    const Plan first_plan_ = hunt_.source.plan(jobs_.seed_of_run(0));
-    std::string references_;  // The results of first_plan_ without faults, if it has any.
-    std::optional<FaultSearch> faults_;
-    std::vector<ServiceRequests> service_requests_;
+    const Plan first_plan_ = hunt_.source.plan(hunt_.seed);
+    std::string references_;           // The results of first_plan_ without faults, if it has any.
+    std::optional<FaultCases> cases_;  // Set once the first session has passed.
+    std::vector<StepSamples> usual_steps_;
+    /// At depth 2: the first faults whose sessions have started, and the steps of those that have
+    /// ended. The keys are indexes of cases.
+    std::set<std::size_t> started_cases_;
+    std::map<std::size_t, std::vector<StepSamples>> recoveries_;
     std::int64_t first_ns_ = 0;  // The duration of the first session.
     std::uint64_t next_ = 0;
     /// The number of seeds that the hunt has covered so far. It is counted from the first seed to
@@ -102,12 +115,13 @@ private:
 };
 
 ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(options) {
-    // A seed does not determine a session, whose faults also depend on the earlier sessions.
+    // The commands of failures and examples are set later, when their plans have been saved.
     hunt_.source.reproduce = [this](std::uint64_t) { return hunt_.command; };
     // Remove the callback, so that Findings cannot report a failure before its description is
     // complete. describe() later calls the caller's callback from `options_`.
     hunt_.on_new_kind = nullptr;
     result().sessions.emplace();
+    result().systematic.reset();
 }
 
 sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
@@ -130,6 +144,23 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;
     return std::move(result());
+}
+
+sim::Result<Plan, NoHunt> ApplicationHunt::plan_of_case() {
+    hunt_.shrink = nullptr;
+    if (auto rejection = learn()) return sim::Failure(std::move(*rejection));
+    if (!cases_)
+        return sim::Failure(NoHunt{"the first session, which has no added faults, failed", 1});
+    const std::uint64_t index = hunt_.systematic->skipped;
+    const auto lacks_case = [&] {
+        return index >= cases_->all().size() && result().systematic->lacks_second_faults;
+    };
+    run_jobs(
+        pool_, [&] { return list_recoveries(); }, [&](const auto& each) { note_recovery(*each); },
+        [&] { return !lacks_case() || has_to_stop(); });
+    if (lacks_case())
+        return sim::Failure(NoHunt{"the cases of two faults were not listed", kUndecidedStatus});
+    return cases_->plan(index);
 }
 
 std::optional<NoHunt> ApplicationHunt::learn() {
@@ -174,45 +205,34 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         return reject("nothing can be checked: COMMAND neither wrote nor read records",
                       kUndecidedStatus);
     }
-    const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ * speed_ / kBudgetsForFault),
-                         stated_timeouts(first->run)};
-    faults_.emplace(aims);
-    service_requests_ = requests_to_services(first->run);
+    usual_steps_ = steps_of_session(first->run);
+    if (usual_steps_.empty())
+        return reject(
+            "nothing can be checked: no message of COMMAND changed state or delivered records",
+            kUndecidedStatus);
     result().sessions->is_app_unchecked = first->summary->verdict.is_app_unchecked;
     result().sessions->unchecked = unchecked_in(*first);
-    note_lengths(first->plan, aims);
-    if (!allows_broker_faults(first->plan)) {
-        result().sessions->unchecked.insert("broker faults other than those in the scenario");
-    }
+    make_cases(*first, *seen);
+    result().systematic->without_faults = effect_of_case(outcome);
     return std::nullopt;
 }
 
-/// Reports where the durations of faults come from, and which durations the budget excludes.
-void ApplicationHunt::note_lengths(const Plan& plan, const FaultAims& aims) {
-    SessionCounts& counts = *result().sessions;
-    std::set<sim::Duration> lengths;
-    std::vector<std::string> stated;
-    for (const std::int64_t each : kFaultSeconds) lengths.insert(sim::Duration::seconds(each));
-    for (const sim::Duration each : aims.timeouts) {
-        lengths.insert(beyond_timeout(each));
-        stated.push_back(to_words(each));
+void ApplicationHunt::make_cases(const HuntedSession& first, const checkers::ClientsSummary& seen) {
+    const StepFaultRules rules =
+        application_fault_rules(*first_plan_.app, seen, stated_timeout(first.run));
+    const std::int64_t most =
+        std::max<std::int64_t>(budget_seconds_ * speed_ / kBudgetsForFault, 1);
+    if (const std::int64_t wanted = rules.longest() / sim::Duration::seconds(1); wanted > most) {
+        result().sessions->unchecked.insert(
+            fmt::format("faults of more than {} s. --budget {}m adds faults of up to {} s", most,
+                        (wanted * kBudgetsForFault - 1) / (60 * speed_) + 1, wanted));
     }
-    if (!stated.empty())
-        counts.notes.insert(
-            fmt::format("The requests state timeouts of {}", fmt::join(stated, ", ")));
-    const auto longer = lengths.upper_bound(std::max(aims.longest, *lengths.begin()));
-    const auto seconds = [](sim::Duration each) { return each / sim::Duration::seconds(1); };
-    if (longer != lengths.end()) {
-        counts.unchecked.insert(fmt::format(
-            "faults of more than {} s. --budget {}m adds faults of {} s",
-            seconds(*std::prev(longer)),
-            (seconds(*longer) * kBudgetsForFault - 1) / (60 * speed_) + 1, seconds(*longer)));
-    }
-    const std::int64_t outage = seconds(length_of_outage(*plan.app));
-    if (outage * 3 <= budget_seconds_ * speed_) return;
-    counts.unchecked.insert(fmt::format(
-        "a broker that stays down for longer than the timeout in [app]. It requires --budget {}m",
-        (outage * 3 - 1) / (60 * speed_) + 1));
+    // The faults phase lasts until the end of the session.
+    cases_.emplace(with_room_for_faults(first_plan_, sim::Duration::seconds(3'600)),
+                   with_faults_up_to(rules, sim::Duration::seconds(most)), usual_steps_);
+    CaseResults& results = result().systematic.emplace(hunt_.systematic->cases);
+    results.lacks_second_faults = results.depth > 1;
+    describe_cases(*cases_, hunt_, results);
 }
 
 // --- The search.
@@ -234,28 +254,61 @@ void ApplicationHunt::search() {
 
 /// Starts the next session of the search. Returns false if the search has ended.
 bool ApplicationHunt::start_next() {
-    // Reserve the time to finish a session and to shrink its plan. Shrinking takes about four
-    // rounds, with about 25 sessions in all.
-    const std::int64_t reserve =
-        std::min(hunt_.shrink ? first_ns_ * 5 + pool_.pace_ns() * 25 : first_ns_ * 2,
-                 budget_seconds_ * kSecondInNs * 3 / 10);
-    if (!faults_ || has_enough_kinds() || left_ns() < reserve) return false;
-    if (!jobs_.is_within_runs(next_)) return false;
-    const std::uint64_t job = next_++;
-    // Long faults are tried only early, because shrinking has to repeat them.
-    const auto time = sim::Duration::nanoseconds(
-        std::min((left_ns() - reserve) / 5 * 3, budget_seconds_ * kSecondInNs / 3));
-    start(job, jobs_.is_replay(job) ? hunt_.corpus[job].plan : plan_for(job, time * speed_));
-    return true;
+    // Reserve the time to finish a session and to shrink its plan, which takes about four rounds.
+    const std::int64_t reserve = std::min(
+        hunt_.shrink ? first_ns_ * 5 + pool_.pace_ns() * (confirmations_ + 5) : first_ns_ * 2,
+        budget_seconds_ * kSecondInNs * 3 / 10);
+    if (!cases_ || has_enough_kinds() || left_ns() < reserve) return false;
+    if (jobs_.is_replay(next_)) {
+        start(next_, hunt_.corpus[next_].plan);
+        ++next_;
+        return true;
+    }
+    for (; jobs_.is_within_runs(next_); ++next_) {
+        const std::uint64_t index = jobs_.case_of(next_);
+        if (index >= cases_->all().size() && result().systematic->lacks_second_faults) {
+            if (list_recoveries()) return true;
+            if (result().systematic->lacks_second_faults) return false;
+        }
+        if (index >= cases_->all().size() && !hunt_.systematic->goes_on) return false;
+        Plan plan = cases_->plan(index);
+        // In real time, a long fault near the end of the budget would only be cut off.
+        sim::Duration length = sim::Duration::zero();
+        for (const FaultPlan& each : plan.faults | std::views::drop(cases_->base().faults.size()))
+            length += length_of_fault(each);
+        if (!is_exact_ && length > sim::Duration::seconds(kAlwaysFittingSeconds) &&
+            length.nanoseconds() > left_ns() - reserve)
+            continue;
+        started_cases_.insert(index);
+        start(next_++, std::move(plan));
+        return true;
+    }
+    return false;
 }
 
-Plan ApplicationHunt::plan_for(std::uint64_t job, sim::Duration time) {
-    Plan plan = options_.hunt.source.plan(jobs_.seed(job));
-    // Results can be compared only if the input is the same.
-    if (!references_.empty()) plan.producers = first_plan_.producers;
-    if (plan.app->services.empty() || jobs_.run(job) % 2 == 1)
-        return faults_->with_faults(plan, time);
-    return with_service_faults(plan, service_requests_, std::min(time, faults_->longest()));
+/// Starts a first fault that has not run in this process, and returns true. When all of them have
+/// ended, adds the cases of two faults.
+bool ApplicationHunt::list_recoveries() {
+    for (const std::size_t index : cases_->first_faults()) {
+        if (!started_cases_.insert(index).second) continue;
+        start(kFirstListingJob + index, cases_->plan(index));
+        return true;
+    }
+    if (recoveries_.size() < cases_->first_faults().size() ||
+        !std::exchange(result().systematic->lacks_second_faults, false))
+        return false;
+    cases_->add_second_faults(recoveries_, usual_steps_);
+    describe_cases(*cases_, hunt_, *result().systematic);
+    return false;
+}
+
+void ApplicationHunt::note_recovery(const HuntedSession& session) {
+    const std::uint64_t job = session.job;
+    if (jobs_.is_replay(job) || !result().systematic->lacks_second_faults) return;
+    const std::size_t index = job >= kFirstListingJob ? job - kFirstListingJob : jobs_.case_of(job);
+    if (sim::contains(cases_->first_faults(), index))
+        recoveries_.try_emplace(index,
+                                steps_of_session(session.run, std::ssize(cases_->base().faults)));
 }
 
 bool ApplicationHunt::has_enough_kinds() const {
@@ -265,6 +318,8 @@ bool ApplicationHunt::has_enough_kinds() const {
 /// An error at which an application may give up excuses it only if it gets stuck because of that
 /// error. A second session without such errors shows whether that is so.
 void ApplicationHunt::on_end_of_search(const std::shared_ptr<HuntedSession>& session) {
+    note_recovery(*session);
+    if (session->job >= kFirstListingJob) return;
     if (const auto first = excused_.extract(session->job)) {
         ++result().repeated;
         return add(outcome_of(*session, hunt_.of_run).failures.empty() ? first.mapped() : session);
@@ -281,8 +336,6 @@ void ApplicationHunt::on_end_of_search(const std::shared_ptr<HuntedSession>& ses
 
 void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     if (session->summary) {
-        for (const FaultPlan& each : effective_plan(*session).faults)
-            ++result().sessions->fired[kind_in_words(each.action)];
         const checkers::Verdict& verdict = session->summary->verdict;
         const auto* sent = verdict.find(checkers::Property::kOrderProducer);
         const auto* stated = verdict.find(checkers::Property::kAppOrder);
@@ -298,12 +351,10 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     } else {
         const std::uint64_t seed = jobs_.seed(session->job);
         hunt_.source.plan = [plan = session->plan](std::uint64_t) { return plan; };
-        findings_.add_fresh(seed, outcome);
+        add_case(*session, outcome);
         for (const auto& [key, example] : result().examples) {
             if (example.seed == seed) examples_[key] = session;
         }
-        if (faults_ && session->summary)
-            faults_->learn(session->plan, reactions_to_faults(session->run));
         // Derive the count from the highest job number, because sessions end in any order and some
         // are cancelled.
         seeds_ = std::max(seeds_, static_cast<std::int64_t>(jobs_.run(session->job) + 1));
@@ -318,6 +369,19 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     // Keep the shortest session with this failure, because it is the quickest to shrink.
     auto& waiting = unshrunk_[static_cast<std::size_t>(kind - kinds.data())];
     if (!waiting || session->wall_ns < waiting->wall_ns) waiting = session;
+}
+
+void ApplicationHunt::add_case(const HuntedSession& session, Outcome outcome) {
+    const std::int64_t own = std::ssize(cases_ ? cases_->base().faults : session.plan.faults);
+    for (std::int64_t i = own; session.summary && i < std::ssize(session.plan.faults); ++i) {
+        if (!sim::contains(session.summary->faults_fired, i + 1)) outcome.idle_faults.push_back(i);
+    }
+    findings_.add_fresh(jobs_.seed(session.job), outcome);
+    // A case that the end of the budget has cut off must be tried again.
+    const std::uint64_t index = jobs_.case_of(session.job);
+    if (cases_ && index < cases_->all().size() && session.was_cut_off && left_ns() <= 0 &&
+        outcome.failures.empty())
+        result().systematic->cases[index].effect = {CaseState::kRemains};
 }
 
 void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
@@ -420,9 +484,12 @@ void ApplicationHunt::start(std::uint64_t job, Plan plan) {
     sim::Duration waits = (plan.app->timeout + plan.phases.healing.within) * 2;
     for (const DeliveryPlan& each : plan.app->deliveries)
         waits += each.within.value_or(sim::Duration::zero());
-    for (const FaultPlan& each : plan.faults) waits += each.lasts.value_or(sim::Duration::zero());
-    const std::int64_t limit_ns =
-        first_ns_ == 0 ? budget_seconds_ * kSecondInNs : first_ns_ * 4 + waits.nanoseconds();
+    for (const FaultPlan& each : plan.faults) waits += length_of_fault(each);
+    const std::int64_t budget_ns = budget_seconds_ * kSecondInNs;
+    std::int64_t limit_ns = first_ns_ == 0 ? budget_ns : first_ns_ * 4 + waits.nanoseconds();
+    // If few sessions run at a time, a slow one must not use up the hunt.
+    if (first_ns_ > 0 && (is_exact_ || hunt_.workers <= os::number_of_cores()))
+        limit_ns = std::min(limit_ns, first_ns_ * 4 + budget_ns / (is_exact_ ? 6 : 2));
     // A plan of the corpus may have another input.
     const bool is_comparable =
         plan.producers == first_plan_.producers && plan.app == first_plan_.app;
@@ -455,6 +522,10 @@ std::int64_t ApplicationHunt::left_ns() const {
 
 sim::Result<HuntResult, NoHunt> hunt_application(const AppHuntOptions& options) {
     return ApplicationHunt(options).go();
+}
+
+sim::Result<Plan, NoHunt> plan_of_application_case(const AppHuntOptions& options) {
+    return ApplicationHunt(options).plan_of_case();
 }
 
 }  // namespace assize::scenarios

@@ -14,6 +14,7 @@ struct AppHuntOptions {
     /// - `workers` is the number of concurrent sessions.
     /// - `shrink` enables shrinking if it is set, but the function is never called.
     /// - `ranks` is not used.
+    /// - `systematic` must be set.
     HuntOptions hunt;
     SessionPool::Options sessions;
     /// The rest of the command line after "assize serve PLAN", such as " --strict -- python3
@@ -32,13 +33,17 @@ struct NoHunt {
 };
 
 /// Hunts for failures of a real application. First runs one session to learn which requests the
-/// application sends. Then runs the plans of the corpus, and then sessions with faults from a
-/// FaultSearch. A new kind of failure is shrunk immediately, while the search continues. If the
-/// first session fails, the hunt ends. Sessions that still run when the budget ends are stopped and
-/// judged.
+/// application sends. Then runs the plans of the corpus, the cases of a systematic search, and
+/// sessions with random faults. A new kind of failure is shrunk immediately, while the search
+/// continues. If the first session fails, the hunt ends. Sessions that still run when the budget
+/// ends are stopped and judged.
 ///
 /// outcome_of() defines the kinds of failure. Only one run folder is kept for each kind, and one
 /// for each example in HuntResult::examples.
 sim::Result<HuntResult, NoHunt> hunt_application(const AppHuntOptions& options);
+
+/// Runs the sessions that show the cases, and returns the plan of the first case that is not
+/// skipped.
+sim::Result<Plan, NoHunt> plan_of_application_case(const AppHuntOptions& options);
 
 }  // namespace assize::scenarios

@@ -1,91 +1,114 @@
 #include "scenarios/search/hunt/app/observed_requests.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <fstream>
+#include <map>
+#include <string>
+#include <tuple>
 
+#include "model/config/words.h"
 #include "model/events/app_process.h"
 #include "model/events/trial.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
 #include "model/wire/messages/init_producer_id.h"
 #include "model/wire/messages/join_group.h"
-#include "model/wire/messages/produce.h"
 #include "reports/trace/trace_reader.h"
 #include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/serve/gateway/session_inputs.h"
-#include "sim/containers.h"
 
 namespace assize::scenarios {
 
-std::set<sim::Duration> stated_timeouts(const std::filesystem::path& run) {
+namespace {
+
+/// Returns the command, and for SQL that changes a table also that table, as in "INSERT bills".
+std::string name_of_command(std::string_view command, std::string_view text) {
+    if (command != "INSERT" && command != "UPDATE" && command != "DELETE")
+        return std::string(command);
+    int skipped = command == "UPDATE" ? 1 : 2;  // "INSERT INTO" and "DELETE FROM" have two words.
+    for (const std::string_view word : model::config::Words(text, ' ')) {
+        if (skipped-- == 0)
+            return fmt::format("{} {}", command, word.substr(0, word.find_first_of("(;")));
+    }
+    return std::string(command);
+}
+
+/// Counts the messages of the copies as an EventPattern does, and lists those that are steps.
+class SessionSteps {
+public:
+    void add(const reports::EventLog& log, std::size_t i, bool is_listed) {
+        using model::AppMessage;
+        using model::ServiceMessage;
+        const auto text = [&](reports::FieldName field) { return std::string(log.text(i, field).value_or("")); };
+        const bool has_service = log.is<ServiceMessage>(i);
+        ObservedStep step{
+            has_service ? text(&ServiceMessage::client) : std::string(log.process_of(i)),
+            has_service ? text(&ServiceMessage::service) : text(&AppMessage::server),
+            log[i].at.since_origin()};
+        if (!is_name_of_copy(step.client)) return;
+        const std::string api =
+            has_service ? text(&ServiceMessage::command) : text(&AppMessage::api);
+        const bool is_request = text(&AppMessage::side) == "request";
+        step.nth = ++counts_[{has_service ? step.server : "", api, is_request}];
+        std::uint64_t& last_request = last_requests_[{step.client, step.server, api}];
+        if (is_request) last_request = step.nth;
+        step.nth_request = std::max<std::uint64_t>(last_request, 1);
+        if (!is_listed ||
+            !(has_service || is_step(api, log.flag(i, &AppMessage::has_records) == true)))
+            return;
+        list_.add({is_request ? StepType::kRequest : StepType::kResponse, api,
+                   has_service ? name_of_command(api, text(&ServiceMessage::text)) : api},
+                  step);
+    }
+    std::vector<StepSamples> samples() const { return list_.samples(); }
+
+private:
+    std::map<std::tuple<std::string, std::string, bool>, std::uint64_t> counts_;
+    std::map<std::tuple<std::string, std::string, std::string>, std::uint64_t> last_requests_;
+    StepList list_;
+};
+
+}  // namespace
+
+std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
     namespace wire = model::wire;
-    std::set<sim::Duration> timeouts;
-    const auto add = [&](std::int32_t ms) {
-        if (ms > 0) timeouts.insert(sim::Duration::milliseconds(ms));
-    };
+    // With KIP-848, the session timeout is a setting of the brokers. This is its default.
+    constexpr std::int32_t kConsumerSessionMs = 45'000;
+    std::int32_t ms = 0;
     std::ifstream file(run / kSessionFile, std::ios::binary);
     serve::SessionReader session(file);
     while (const auto input = session.next()) {
         if (input->kind != serve::Input::Kind::kFrame) continue;
         const real::RequestFrame frame(input->frame);
-        if (const auto produce = frame.as<wire::ProduceRequest>()) add(produce->timeout_ms);
-        if (const auto beat = frame.as<wire::ConsumerGroupHeartbeatRequest>())
-            add(beat->rebalance_timeout_ms);
-        if (const auto join = frame.as<wire::JoinGroupRequest>()) {
-            add(join->session_timeout_ms);
-            add(join->rebalance_timeout_ms);
-        }
+        if (frame.as<wire::ConsumerGroupHeartbeatRequest>()) ms = std::max(ms, kConsumerSessionMs);
+        if (const auto join = frame.as<wire::JoinGroupRequest>())
+            ms = std::max(ms, join->session_timeout_ms);
         const auto init = frame.as<wire::InitProducerIdRequest>();
-        if (init && init->transactional_id) add(init->transaction_timeout_ms);
+        if (init && init->transactional_id) ms = std::max(ms, init->transaction_timeout_ms);
     }
-    return timeouts;
+    return ms > 0 ? std::optional(sim::Duration::milliseconds(ms)) : std::nullopt;
 }
 
-std::vector<ServiceRequests> requests_to_services(const std::filesystem::path& run) {
-    std::map<std::pair<std::string, std::string>, std::uint64_t> counts;
-    auto trace = reports::TraceFrames::open(run / kTraceFile);
-    for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
-        const auto log = trace->read(frame, {});
-        for (std::size_t i = 0; log && i < log->size(); ++i) {
-            if (!log->is<model::ServiceMessage>(i) || !is_name_of_copy(log->process_of(i)))
-                continue;
-            ++counts[{std::string(log->text(i, &model::ServiceMessage::service).value_or("")),
-                      std::string(log->text(i, &model::ServiceMessage::command).value_or(""))}];
-        }
-    }
-    return sim::collect<ServiceRequests>(counts, [](const auto& each) {
-        return ServiceRequests{each.first.first, each.first.second, each.second};
-    });
-}
-
-std::map<std::size_t, FaultReaction> reactions_to_faults(const std::filesystem::path& run) {
-    std::map<std::size_t, FaultReaction> reactions;
-    FaultReaction before_faults;
-    FaultReaction* current = &before_faults;
-    std::string last_copy;
-    std::string affected;  // This name is empty if the fault can affect all copies.
+std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
+                                          std::optional<std::int64_t> after_fault) {
+    SessionSteps steps;
     // Read one frame at a time, because the trace of a busy application does not fit in memory.
     auto trace = reports::TraceFrames::open(run / kTraceFile);
     for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
         const auto log = trace->read(frame, {});
         for (std::size_t i = 0; log && i < log->size(); ++i) {
-            if (log->is<model::AppEnded>(i)) return reactions;
-            if (log->is<model::FaultBegan>(i)) {
-                const auto number = log->number(i, &model::FaultBegan::fault).value_or(0);
-                current = &reactions[static_cast<std::size_t>(number)];
-                affected = log->text(i, &model::FaultBegan::action) == "message" ? last_copy : "";
-            }
-            if (!log->is<model::AppMessage, model::AppExited>(i)) continue;
-            last_copy = log->process_of(i);
-            if (!affected.empty() && affected != last_copy) continue;
-            if (log->number(i, &model::AppExited::status) > 0) current->has_exited = true;
-            if (log->text(i, &model::AppMessage::side) != "request") continue;
-            const std::string api(log->text(i, &model::AppMessage::api).value_or(""));
-            if (std::ranges::count(current->requests, api) == 0) current->requests.push_back(api);
+            if (log->is<model::AppEnded>(i)) return steps.samples();
+            if (log->is<model::FaultBegan>(i) &&
+                log->number(i, &model::FaultBegan::fault) == after_fault)
+                after_fault.reset();
+            if (log->is<model::AppMessage, model::ServiceMessage>(i))
+                steps.add(*log, i, !after_fault);
         }
     }
-    return reactions;
+    return steps.samples();
 }
 
 }  // namespace assize::scenarios

@@ -18,7 +18,7 @@
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/results/hunt_result.h"
-#include "scenarios/search/hunt/app/aimed_faults.h"
+#include "scenarios/search/hunt/app/session_faults.h"
 #include "sim/native/os/cores.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
@@ -56,6 +56,11 @@ std::string signature_in(const HuntedSession& session, const std::string& proper
     const auto* protocol =
         session.summary ? session.summary->verdict.find("client.protocol") : nullptr;
     if (protocol && protocol->has_violation()) hash.add(std::string_view(protocol->name));
+    // The names of these counts say which kinds of work are stuck.
+    if (session.summary && property == to_string(checkers::Property::kAppProgress)) {
+        for (const auto& [name, count] : session.summary->verdict.find(property)->exposure)
+            hash.add(std::string_view(name));
+    }
     return fmt::format("{}-{:08x}", property, hash.value() >> 32U);
 }
 
@@ -120,7 +125,8 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
         TRY(os::write_whole_file(session->out / "references.json", references));
         words.push_back("--references=" + (session->out / "references.json").string());
     }
-    words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
+    words.insert(words.end(),
+                 {file.string(), "--quiet", "--port", "0", "--out", session->out.string(), "--"});
     words.insert(words.end(), options_.command.begin(), options_.command.end());
     os::ChildOptions child{.file = (session->out / kSessionOutput).string()};
     // Put temporary files into the session's folder, because a killed session cannot remove the
@@ -185,6 +191,12 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     Outcome outcome{.ending = kUndecided, .trace_hash = session.summary->trace_hash};
     outcome.stats.events = static_cast<std::uint64_t>(session.summary->stats.events);
     outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
+    outcome.run_impact.repeated = verdict.run_impact.repeated;
+    outcome.run_impact.impacts = verdict.run_impact.impacts;
+    outcome.run_impact.longest_write_outage = verdict.run_impact.longest_write_outage;
+    outcome.run_impact.longest_read_outage = verdict.run_impact.longest_read_outage;
+    for (const FaultPlan& each : effective_plan(session).faults)
+        outcome.fired.push_back(kind_in_words(each.action));
     for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
     outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
         return signature_in(session, each.name);

@@ -94,7 +94,8 @@ private:
 
 /// Summarizes a session for a hunt. The signature of a failure consists of the guarantee and a hash
 /// of the scenario's name and title. The hash lets several applications share a corpus. It also
-/// separates the sessions that violate client.protocol, because their failures have another cause.
+/// separates the sessions that violate client.protocol, because their failures have another cause,
+/// and the stalls of different kinds of work.
 ///
 /// The application is not blamed in the following cases, and the session is undecided:
 /// - A known cause in Kafka violated a guarantee.

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "scenarios/run/experiments/minimise.h"
-#include "scenarios/search/hunt/app/aimed_faults.h"
+#include "scenarios/search/hunt/app/session_faults.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios {
@@ -12,12 +12,16 @@ namespace assize::scenarios {
 namespace {
 
 std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
+    // From 48 s on, each length exceeds a default timeout of the clients.
+    constexpr std::int64_t kFaultSeconds[] = {1, 4, 12, 48, 70, 130};
     std::vector<TriedPlan> plans;
     for (const std::int64_t seconds : kFaultSeconds) {
         const auto most = sim::Duration::seconds(seconds);
         Plan shorter = plan;
         for (FaultPlan& each : shorter.faults) {
-            if (each.lasts) each.lasts = std::min(*each.lasts, most);
+            const auto* message = std::get_if<fault::Message>(&each.action);
+            const bool ends_itself = message && message->count;
+            if (each.lasts && !ends_itself) each.lasts = std::min(*each.lasts, most);
         }
         if (shorter != plan) plans.push_back({std::move(shorter)});
     }

@@ -88,6 +88,11 @@ std::string result_in_words(const checkers::Advice& advice) {
         if (kind == kRejected && before[kind] <= before[kFailedSends] &&
             after[kind] <= after[kFailedSends])
             continue;
+        // Readers do not count as stopped while nothing is written, although they get nothing.
+        if (kind == kReadOutageMs && after[kind] < before[kind] &&
+            after[kWriteOutageMs] > after[kind] && after[kWriteOutageMs] * 2 > before[kind] &&
+            !better.empty())
+            continue;
         const std::int64_t unit = is_duration(kind) ? 1000 : 1;
         (after[kind] == 0 || after[kind] / unit < before[kind] / unit ? better : others)
             .push_back(comparison_in_words(kind, before[kind], after[kind]));
@@ -244,9 +249,10 @@ void add_lack_of_fix(std::vector<AdviceText>& all, const RunSummary& run,
     }
     const std::string_view noun = words_of_effect(main).noun;
     if (!keys.empty()) {
-        all.push_back({fmt::format(
-            "No setting helped against {} without causing something worse. Assize tried {}.", noun,
-            listed(keys))});
+        all.push_back(
+            {fmt::format("No setting helped against {} reliably and without causing something "
+                         "worse. Assize tried {}.",
+                         noun, listed(keys))});
     } else if (!run.verdict.clients && (all.empty() || !run.verdict.advice.empty())) {
         all.push_back({fmt::format("Assize knows no setting that helps against {}.", noun)});
     }

@@ -388,7 +388,14 @@ private:
             headline_.impact && headline_.impact->impact == checkers::Impact::kSkipped;
         if (!is_skip || headline_.about || run_.verdict.run_impact.deleted_unread.empty()) return;
         const auto moves = events_.of_partition({model::LogStartMoved::kName});
-        if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front()));
+        const auto reads = events_.of_partition({model::RecordDelivered::kName});
+        const std::size_t* move = sim::find_where(moves, [&](std::size_t each) {
+            const auto next = std::ranges::upper_bound(reads, each);
+            return next == reads.begin() ||
+                   events_.number(*std::prev(next), &model::RecordDelivered::offset) + 1 <
+                       events_.number(each, &model::LogStartMoved::to);
+        });
+        if (move) add(*move, event_sentence(events_, *move));
     }
 
     /// Returns the start and the end of the period that the story's main steps cover, as trace

@@ -158,8 +158,10 @@ SummaryText in_words(const checkers::ReaderAccount& account, const checkers::Gro
     // The counts of the group also include the records whose send has failed.
     const bool is_flawless = is_input_sound && !account.is_real && is_exactly_once(account) &&
                              group.repeated + group.skipped == 0;
+    const char* noun =
+        group.processed_once > account[kProcessed] ? "acknowledged record" : "record";
     const std::string processed = is_flawless && account[kProcessed] > 0
-                                      ? count_of(account[kProcessed], "record") + " exactly once"
+                                      ? count_of(account[kProcessed], noun) + " exactly once"
                                       : grouped(account[kProcessed]) + " of " +
                                             count_of(account.acknowledged, "acknowledged record");
     const std::string others = other_outcomes(

@@ -22,6 +22,7 @@
 #include "scenarios/run/target/operator.h"
 #include "scenarios/run/target/recovery_check.h"
 #include "scenarios/run/target/world.h"
+#include "scenarios/run/time_limits.h"
 #include "scenarios/run/workloads/workloads.h"
 #include "sim/native/os/stopwatch.h"
 #include "sim/reseeding.h"
@@ -33,18 +34,6 @@ using namespace sim::literals;
 
 namespace {
 
-/// The time limit for starting the cluster, and also for creating the topics. It does not include
-/// the startup time of the processes.
-constexpr sim::Duration kBootLimit = 60_s;
-/// The time limit for the requests of the simulated administrator to finish after healing.
-constexpr sim::Duration kOperatorLimit = 40_s;
-/// The time between the recovery of the cluster and the final read of all records. It lets
-/// followers and consumers fetch the latest high watermarks.
-constexpr sim::Duration kSettling = 1_s;
-/// The time limit for a transaction to be aborted after its timeout. If the events of the nodes are
-/// not visible, a hanging transaction looks like any open transaction. The run can only wait this
-/// long and see whether the transaction ends.
-constexpr sim::Duration kAbortLimit = 30_s;
 constexpr sim::Duration kStep = 10_ms;
 
 checkers::Requirements requirements_of(const Plan& plan, const RunOptions& options) {
@@ -55,28 +44,6 @@ checkers::Requirements requirements_of(const Plan& plan, const RunOptions& optio
             {.property = "", .expected = checkers::Status::kViolated, .caveat = id});
     }
     return {std::move(expectations), options.caveats, options.strict};
-}
-
-/// Returns the longest time that a group member may wait for a JoinGroup response. A member waits
-/// this long if its coordinator has lost power, because the response then never arrives.
-sim::Duration longest_join(const checkers::RunConfig& setup) {
-    sim::Duration longest = sim::Duration::zero();
-    for (const checkers::ConsumerSetup& each : setup.consumers) {
-        if (each.membership) longest = std::max(longest, each.membership->max_poll_interval);
-    }
-    return longest;
-}
-
-/// Returns the longest transaction timeout of any producer. This is how long a transaction
-/// coordinator may wait for a write, for example in the following case. A leader holds back its
-/// high watermark for a replica that is outside the ISR. When the leader stops waiting for that
-/// replica, the high watermark does not advance until the next append or ISR change.
-sim::Duration longest_transaction(const checkers::RunConfig& setup) {
-    sim::Duration longest = sim::Duration::zero();
-    for (const checkers::ProducerSetup& each : setup.producers) {
-        if (!each.transactional_id.empty()) longest = std::max(longest, each.transaction_timeout);
-    }
-    return longest;
 }
 
 bool is_empty_run(const Plan& plan, const RunResult& result) {

@@ -125,13 +125,29 @@ private:
         return hosts.empty() ? client.processes : std::vector(hosts.begin(), hosts.end());
     }
 
+    /// Returns how much of `span` an outage explains. While a partition has no leader, the size of
+    /// its ISR does not matter.
+    sim::Duration own_part_of(const OutageTime& time, TimeSpan span) const {
+        const TimeSpan both{std::max(span.from, time.outage.longest.from),
+                            std::min(span.to, time.outage.longest.to)};
+        sim::Duration part = both.length();
+        for (const OutageTime& other : outage_times_) {
+            if (time.outage.kind == OutageKind::kBelowMinIsr &&
+                other.outage.kind == OutageKind::kNoLeader && other.partition == time.partition)
+                part -= std::max(overlap(other.outage.longest, both), sim::Duration::zero());
+        }
+        return part;
+    }
+
     void explain(Wait& wait, const WaitingClient& client, bool is_in_poll) const {
         const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
         const Outage* most = nullptr;
         sim::Duration shared = wait.length() / 4;
         for (const OutageTime& time : outage_times_) {
-            const sim::Duration its = overlap(time.outage.longest, wait.span);
-            if (its <= shared || !holds_up(time, wait)) continue;
+            if (overlap(time.outage.longest, wait.span) <= shared || !holds_up(time, wait))
+                continue;
+            const sim::Duration its = own_part_of(time, wait.span);
+            if (its <= shared) continue;
             // An outage that is too short to be listed in the report can still explain a wait that
             // follows a fault. For any other wait, accept such a short outage only if it is a
             // rebalance or a dead member.

@@ -26,8 +26,11 @@ std::optional<OutageCause> silent_member(const std::string& group, TimeSpan span
         // A member that has been gone for longer than its session is no longer awaited.
         if (has_expired ||
             (times.was_mostly_absent(each.name, span) &&
-             span.to <= absence->span.from + each.membership->session_timeout + kOrdinaryWait))
-            return cause_by(*absence);
+             span.to <= absence->span.from + each.membership->session_timeout + kOrdinaryWait)) {
+            const bool is_partial =
+                !has_expired && overlap(absence->span, span) * 4 < span.length() * 3;
+            return cause_by(*absence) + (is_partial ? " for a part of that time" : "");
+        }
     }
     return cut_off;
 }

@@ -8,11 +8,11 @@
 #include <map>
 #include <set>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
 #include "checkers/core/witness.h"
 #include "checkers/explain/impact/awaited_member.h"
+#include "checkers/explain/impact/open_transactions.h"
 #include "sim/numbers.h"
 #include "sim/stable_sort.h"
 
@@ -68,7 +68,7 @@ public:
         }
         find_handovers();
         find_waits_for_real_members();
-        find_open_transactions();
+        find_open_transactions(*this, found_);
         return std::move(found_);
     }
 
@@ -82,15 +82,8 @@ private:
              listed_above});
     }
 
-    /// Returns true if the outages found so far for this kind and subject cover at least half of
-    /// `span`.
     bool is_mostly(OutageKind kind, std::string_view subject, TimeSpan span) const {
-        sim::Duration shared = sim::Duration::zero();
-        for (const OutageTime& each : found_) {
-            if (each.outage.kind != kind || each.outage.subject != subject) continue;
-            shared += std::max(overlap(each.outage.longest, span), sim::Duration::zero());
-        }
-        return shared * 2 >= span.length();
+        return time_of_outages(found_, kind, subject, span) * 2 >= span.length();
     }
 
     /// Names the brokers that were not running at the start of `span`, or could not reach `peer`.
@@ -140,6 +133,12 @@ private:
     /// controller or ZooKeeper leader renews the sessions of all brokers, including a dead one's.
     bool ends_with_renewed_session(const std::string& broker, TimeSpan span) const {
         const sim::Duration session = session_of(broker, span);
+        // With KRaft, the controller records the end of the session.
+        const auto ends_span = [&](sim::Instant at) {
+            return span.to - kNoticedWait <= at && at <= span.to;
+        };
+        if (!setup_.has_zookeeper() && std::ranges::none_of(outages.fencings_of(broker), ends_span))
+            return false;
         return span.to < run.now() && std::ranges::any_of(
                                           outages.without_controller(),
                                           [&](TimeSpan each) {
@@ -165,6 +164,32 @@ private:
         });
         return span.to < run.now() && down * 2 < std::ssize(voters) &&
                times.absence_of(outages.controller_at(span.from), span);
+    }
+
+    /// Returns a cause if the network kept each running voter from reaching a majority.
+    std::optional<OutageCause> why_divided(const std::vector<std::string>& voters,
+                                           TimeSpan span) const {
+        OutageCause cause;
+        std::vector<std::string> running;
+        for (const std::string& name : voters) {
+            if (!times.was_mostly_absent(name, span)) running.push_back(name);
+            if (times.was_mostly_absent(name, span))
+                cause.name(name, times.absence_of(name, span)->text);
+        }
+        for (const std::string& name : running) {
+            const auto is_cut_off = [&](const std::string& other) {
+                return faults.separated(name, other, span);
+            };
+            if ((std::ssize(running) - std::ranges::count_if(running, is_cut_off)) * 2 >
+                std::ssize(voters))
+                return std::nullopt;
+            if (name == running.back()) {
+                cause.name(name, fmt::format("{} was cut off from {}", name,
+                                             *sim::find_where(running, is_cut_off)));
+                return cause + ", so no majority of the quorum could communicate";
+            }
+        }
+        return std::nullopt;
     }
 
     void find_controller(TimeSpan span) {
@@ -199,6 +224,8 @@ private:
         } else if (absence && has_zookeeper && is_within_session(span, session)) {
             cause = until_session_ends(
                 cause_by(*absence) + ", and a controller is replaced only after", session);
+        } else if (auto divided = why_divided(voters, span)) {
+            cause = std::move(*divided);
         } else {
             cause = (absence ? cause_by(*absence) + ", and " : cause) +
                     "no other controller was elected";
@@ -215,7 +242,12 @@ private:
     void find_in(const Outages::Partition& partition, const ReplicationKeys& keys, Found found) {
         for (const TimeSpan span : partition.without_leader.times(run.now())) {
             if (span.length() <= kHandover) continue;
-            found(Kind::kNoLeader, span, "had no leader", why_no_leader(partition, keys, span));
+            // A paused leader that resumes in time is never replaced.
+            const Outages::State& state = partition.state_at(span.from);
+            const bool is_kept = state.led_until > span.to && span.to < run.now() &&
+                                 partition.state_at(span.to + kHandover).leader == state.leader;
+            found(Kind::kNoLeader, span, is_kept ? "had no running leader" : "had no leader",
+                  why_no_leader(partition, keys, span));
         }
         for (const TimeSpan span : partition.below_min_isr.times(run.now())) {
             if (span.length() <= kHandover) continue;
@@ -255,9 +287,12 @@ private:
             return broker != state.leader &&
                    !times.was_mostly_absent(setup_.node_name(broker), span);
         });
+        const bool stays_unelected = was_absent && span.to == run.now() &&
+                                     !times.absence_of(leader, {span.to - kOrdinaryWait, span.to});
         if (!has_successor)
             return cause.fixed_by(keys.replicas) + ", and no other in-sync replica was running" +
-                   rejoin;
+                   (stays_unelected ? "; " + leader + " came back, but was not elected again"
+                                    : rejoin);
         if (was_absent && span.length() > kNoticedWait && is_within_session(span, session))
             return until_session_ends(cause + ", and a leader is replaced only after", session);
         const bool is_renewed = ends_with_renewed_session(leader, span);
@@ -464,93 +499,13 @@ private:
         }
         if (is_mostly(Kind::kNoGroupCoordinator, group, span)) return;
         if (times.rejection_of(owner, topic_of(partition), span)) return;
+        OutageCause cause = why_member_is_awaited(group, owner, span, nullptr, *this);
+        if (const auto part = time_of_outages(found_, Kind::kNoGroupCoordinator, group, span);
+            part * 4 >= span.length())
+            cause.text +=
+                fmt::format("; the group also had no coordinator for {} ms", sim::whole_ms(part));
         add(Kind::kRebalance, group, span, fmt::format("group {} was in a rebalance", group),
-            why_member_is_awaited(group, owner, span, nullptr, *this), partition, kOrdinaryWait);
-    }
-
-    // --- Transactions.
-
-    void find_open_transactions() {
-        std::set<std::string_view> topics;
-        for (const ConsumerSetup& each : setup_.consumers) {
-            if (!each.reads_committed || each.name == kCommittedReader) continue;
-            topics.insert(each.topics.begin(), each.topics.end());
-        }
-        if (topics.empty()) return;
-        std::set<std::tuple<std::uint32_t, std::int64_t, std::uint32_t>> seen;
-        for (const state::WrittenBatch& batch : ledger_.logs().written()) {
-            if (batch.part != state::TransactionPart::kRecords || !batch.survives) continue;
-            if (!topics.contains(topic_of(ledger_.partition_name(batch.partition)))) continue;
-            const bool is_first =
-                seen.emplace(batch.partition, batch.producer_id, batch.closed_by).second;
-            if (is_first && batch.sent != state::kNoNumber) find_open_transaction(batch);
-        }
-    }
-
-    /// Returns the time at which the application asked to end the batch's transaction. Returns the
-    /// current time if the application has not asked.
-    sim::Instant end_requested_at(const state::WrittenBatch& batch) const {
-        const auto& all = ledger_.transactions().all();
-        const auto own = std::find_if(
-            std::make_reverse_iterator(
-                std::ranges::upper_bound(all, batch.written, {}, &state::Transaction::began)),
-            all.rend(), [&](const auto& each) { return each.producer_id == batch.producer_id; });
-        const bool has_asked = own != all.rend() && own->end_began != state::kNoEvent;
-        return has_asked ? times.of(own->end_began) : run.now();
-    }
-
-    void find_open_transaction(const state::WrittenBatch& first) {
-        const bool is_closed = first.closed_by != state::kNoNumber;
-        const auto* marker = is_closed ? &ledger_.logs().written()[first.closed_by] : nullptr;
-        const TimeSpan span{times.of(first.written),
-                            marker ? times.of(marker->written) : run.now()};
-        if (span.length() <= kNoticedWait) return;
-        const std::string& partition = ledger_.partition_name(first.partition);
-        const std::string& name =
-            ledger_.sends().producer_name(ledger_.sends().batches()[first.sent].producer);
-        const ProducerSetup* producer = setup_.producer(name);
-        const auto* absence =
-            times.was_mostly_absent(name, span) ? times.absence_of(name, span) : nullptr;
-        OutageCause cause =
-            absence ? cause_by(*absence) : OutageCause{name + " did not end the transaction"};
-        const TimeSpan wait{end_requested_at(first), span.to};
-        const auto timeout =
-            producer ? times.transaction_timeout(producer->transactional_id, span) : std::nullopt;
-        const bool is_committed = marker && marker->part == state::TransactionPart::kCommitMarker;
-        // A producer that waits for its sends has not asked its coordinator yet.
-        const bool is_sending =
-            std::ranges::any_of(times.server_waits(name, span), [&](const auto& each) {
-                return each.api == "Produce" && overlap(each.span, span) * 4 >= span.length() * 3;
-            });
-        if (is_sending)
-            cause.text = name + " was still waiting for the response to a Produce request";
-        if (!is_sending && is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
-            cause = {fmt::format("{} had no coordinator that could end the transaction", name)};
-        } else if (is_mostly(Kind::kNoLeader, partition, span) ||
-                   is_mostly(Kind::kBelowMinIsr, partition, span) ||
-                   is_mostly(Kind::kStalledIsr, partition, span)) {
-            return;
-        } else if (!marker) {
-            cause = {fmt::format("no marker ever ended the transaction of {}", name)};
-        } else if (timeout) {
-            if (!absence && wait.from < times.of(*timeout))
-                cause.text = fmt::format("{} could not end the transaction", name);
-            cause =
-                until_timeout(cause + ", and the coordinator aborted the transaction only after",
-                              "transaction.timeout.ms", producer->transaction_timeout);
-            cause.events.push_back(*timeout);
-        } else if (!absence && !is_sending && wait.length() > kOrdinaryWait) {
-            cause.text = fmt::format(
-                "the marker was written {} ms after {} had started to end the transaction",
-                sim::whole_ms(wait.length()), name);
-            cause.setting = "transaction.timeout.ms";
-        } else if (producer && !is_committed) {
-            cause = until_timeout(cause + ", and a transaction stays open for up to",
-                                  "transaction.timeout.ms", producer->transaction_timeout);
-        }
-        add(Kind::kOpenTransaction, name, span,
-            fmt::format("read_committed consumers of {} waited for an open transaction", partition),
-            std::move(cause), partition, absence ? kNoticedWait : kOrdinaryWait);
+            std::move(cause), partition, kOrdinaryWait);
     }
 
     const RunConfig& setup_ = run.setup();
@@ -559,6 +514,16 @@ private:
 };
 
 }  // namespace
+
+sim::Duration time_of_outages(const std::vector<OutageTime>& times, OutageKind kind,
+                              std::string_view subject, TimeSpan span) {
+    sim::Duration shared = sim::Duration::zero();
+    for (const OutageTime& each : times) {
+        if (each.outage.kind != kind || each.outage.subject != subject) continue;
+        shared += std::max(overlap(each.outage.longest, span), sim::Duration::zero());
+    }
+    return shared;
+}
 
 sim::Duration session_timeout_at(const std::string& node, const RunConfig& setup) {
     const auto own = sim::parse_number<std::int64_t>(

@@ -52,4 +52,8 @@ std::vector<Outage> longest_outages(const std::vector<OutageTime>& times);
 /// broker.
 sim::Duration session_timeout_at(const std::string& node, const RunConfig& setup);
 
+/// Returns how much of `span` the outages of this kind and subject cover.
+sim::Duration time_of_outages(const std::vector<OutageTime>& times, OutageKind kind,
+                              std::string_view subject, TimeSpan span);
+
 }  // namespace assize::checkers

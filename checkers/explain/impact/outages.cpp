@@ -59,6 +59,8 @@ void Outages::on_event(const Events& event) {
     } else if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
         const bool is_timeout = fencing->fenced && !fencing->in_controlled_shutdown;
         if (is_timeout && faults_.is_before_faults(event.id)) is_unstable_ = true;
+        if (fencing->fenced)
+            fencings_[run_.setup().node_name(fencing->broker)].push_back(run_.now());
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
         on_deleted(*deleted);
     } else if (event.as<model::ControllerActivated>() || event.as<model::ControllerResigned>() ||

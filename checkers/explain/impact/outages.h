@@ -150,6 +150,10 @@ public:
     }
     /// Returns the processes that became the active controller, by time.
     const std::map<sim::Instant, std::string>& activations() const { return activations_; }
+    /// Returns the times at which a controller fenced the broker, in order.
+    const std::vector<sim::Instant>& fencings_of(const std::string& broker) const {
+        return sim::value_or_empty(fencings_, broker);
+    }
     /// Returns the last process that became the active controller up to the time `at`.
     /// Requires: A controller had become active by that time.
     const std::string& controller_at(sim::Instant at) const {
@@ -187,6 +191,7 @@ private:
     std::set<sim::ProcessId> ensemble_leaders_;
     /// The processes that became the active controller, by time.
     std::map<sim::Instant, std::string> activations_;
+    std::map<std::string, std::vector<sim::Instant>> fencings_;
     Stopwatch without_controller_;
     std::map<std::string, Group> groups_;
     /// The unclean elections, as pairs of "<topic id>-<partition index>" and the leader epoch.

@@ -15,6 +15,22 @@ void add_merging(Command& command, HuntSettings& options) {
     command.exclude_others(merge, {"--out", "--junit", "--all-probes"});
 }
 
+void add_systematic(Command& command, HuntSettings& options) {
+    command.flag(
+        "--systematic", options.systematic,
+        "Inject one fault at each step of the scenario in turn (the default with COMMAND)");
+    command
+        .option("--depth", "N", options.depth,
+                "With 2, also inject a second fault at each step of a recovery")
+        ->take_last();
+    CLI::Option* from_case = command.option("--from-case", "N", options.from_case,
+                                            "Continue a systematic hunt at this case");
+    command
+        .option("--case", "N", options.only_case,
+                "Run only this case of a systematic hunt, and draw its timeline")
+        ->excludes(from_case->take_last());
+}
+
 }  // namespace
 
 void add_hunt(Command& command) {
@@ -29,22 +45,13 @@ void add_hunt(Command& command) {
 
     const auto add = [&](const char* name, std::string& value, const char* meaning,
                          const char* type) {
-        return command.option(name, type, value, meaning)->take_last();
+        command.option(name, type, value, meaning)->take_last();
     };
     command.option("scenario", "SCENARIO...", options.paths,
                    "Scenarios or plans to run with new seeds (default: random clusters)");
+    add_systematic(command, options);
     add("--budget", options.budget,
         "Stop after this real time, including shrinking (default without --runs: 5m)", "TIME");
-    command.flag(
-        "--systematic", options.systematic,
-        "Inject one fault at each step of the scenario in turn (the default with COMMAND)");
-    add("--depth", options.depth, "With 2, also inject a second fault at each step of a recovery",
-        "N");
-    CLI::Option* from_case =
-        add("--from-case", options.from_case, "Continue a systematic hunt at this case", "N");
-    add("--case", options.only_case,
-        "Run only this case of a systematic hunt, and draw its timeline", "N")
-        ->excludes(from_case);
     add("--runs", options.runs, "Stop after N runs", "N");
     add("--max-fail", options.max_fail, "Stop after N new kinds of failure", "N");
     add("--seed", options.seed,

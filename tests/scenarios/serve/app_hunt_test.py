@@ -68,10 +68,20 @@ class AppHuntTest(ServeTest):
     def test_a_hunt_that_holds_says_what_it_tried_and_keeps_no_session(self):
         done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
         self.assertEqual(result["endings"], {"held": 4})
-        self.assertRegex(done.stdout, r"had an effect: (?s:.*)of\s+a\s+copy\s+\(\d\)")
+        self.assertRegex(done.stdout, r"^PASSED: 4 of \d+ cases (?s:.*)Continue: .* --from-case 5 ")
+        self.assertEqual(result["sessions"]["fired"], {"crash of a copy": 2, "pause of a copy": 2})
         self.assertRegex(done.stdout, r"Reproduce:  assize hunt .* --runs 4 -- ")
-        self.assertIn("Not checked: faults of more than 48 s", done.stdout)
+        self.assertIn("Not checked: faults of more than 100 s", done.stdout)
         self.assertEqual(list((self.folder / "out").glob("sessions-*")), [])
+
+    def test_a_case_can_run_alone_and_random_faults_follow_the_last_case(self):
+        sender = ["--", *SENDER, *"abcdef"]
+        done = assize(*self.arguments("exactly-once", "--case", "2", *sender))
+        self.assertRegex(done.stdout, "DUPLICATED")
+        self.assertIn('response = "Produce"', (self.folder / "out/case-2.toml").read_text())
+        done, result = self.hunt(0, "at-least-once", "--from-case", "999", "--runs", "1", *sender)
+        self.assertRegex(done.stdout, r"1 session with random faults(?s:.*)had an effect")
+        self.assertEqual(result["systematic"]["tried"], 0)
 
     def test_a_session_that_the_budget_cuts_off_is_reported_and_kept(self):
         # The program hangs in every session but the first.

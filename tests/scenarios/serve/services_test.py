@@ -160,7 +160,7 @@ class Postgres(Sessions):
 
     def test_a_hunt_finds_the_bug_and_shrinks_it_to_one_fault(self):
         done = assize("hunt", BILLING / "scenario.toml", "--set", "fault=[]", "--allow-commands",
-                      "--virtual-time", "--seed", 7, "--runs", 20, "--max-fail", 1, "-j", 1,
+                      "--virtual-time", "--seed", 1, "--runs", 20, "--max-fail", 1, "-j", 1,
                       "--out", self.folder / "hunt", "--", DEBIAN_PYTHON, BILLING / "buggy.py")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         (kind,) = json.loads((self.folder / "hunt/hunt.json").read_text())["kinds"]

@@ -42,7 +42,9 @@ public:
     void add(const reports::EventLog& log, std::size_t i, bool is_listed) {
         using model::AppMessage;
         using model::ServiceMessage;
-        const auto text = [&](reports::FieldName field) { return std::string(log.text(i, field).value_or("")); };
+        const auto text = [&](reports::FieldName field) {
+            return std::string(log.text(i, field).value_or(""));
+        };
         const bool has_service = log.is<ServiceMessage>(i);
         ObservedStep step{
             has_service ? text(&ServiceMessage::client) : std::string(log.process_of(i)),

@@ -305,6 +305,55 @@ security.certificate = [{ of = "app", lifetime = "6s" }]
             self.assertEqual(verdict["account"]["cluster_outages"], [])
 
 
+class OverlappingFaults(unittest.TestCase):
+    """Each input has several faults, of which only some explain a part of the output."""
+
+    def output(self, name: str, reruns: bool = False) -> str:
+        with tempfile.TemporaryDirectory() as out:
+            done = subprocess.run(
+                [ASSIZE, "run", pathlib.Path(__file__).with_name("overlaps") / f"{name}.toml",
+                 "--out", out, *([] if reruns else ["--max-rerun-events", "0"])],
+                capture_output=True, text=True, check=False)
+        return " ".join(done.stdout.split())
+
+    def test_a_session_explains_a_stall_only_if_its_expiry_has_ended_the_stall(self):
+        self.assertIn("without a controller the ISR cannot shrink. No send failed",
+                      self.output("quorum_lost_then_follower"))
+
+    def test_a_pause_explains_only_its_part_of_a_rebalance(self):
+        self.assertRegex(self.output("pause_in_long_rebalance"),
+                         "consumer-2 was paused for a part of that time; the group also had no coo")
+
+    def test_a_small_isr_does_not_explain_the_time_without_a_leader(self):
+        self.assertIn("passes) orders-1 had no leader", self.output("crash_in_rolling_restart"))
+
+    def test_a_leader_that_is_back_is_not_only_called_down(self):
+        self.assertIn("broker-1 came back, but was not elected", self.output("only_replica_wiped"))
+
+    def test_nobody_waits_for_a_transaction_that_holds_back_only_its_own_aborted_records(self):
+        output = self.output("only_producer_dies_in_transaction")
+        self.assertIn("4 records were aborted", output)
+        self.assertNotIn("waited for an open transaction", output)
+
+    def test_the_deletion_that_is_shown_has_unread_records(self):
+        output = self.output("retention_passes_stopped_member")
+        self.assertGreaterEqual(int(re.search(r"deletes offsets \d+ to (\d+)", output)[1]), 136)
+
+    def test_a_paused_leader_that_is_not_replaced_remains_the_leader(self):
+        self.assertIn("orders-1 had no running leader", self.output("short_pause_of_leader"))
+
+    def test_a_cut_that_costs_the_quorum_is_named(self):
+        self.assertRegex(self.output("rack_lost_then_cut"),
+                         r"No controller was active .* controller-103 was cut off from controller")
+
+    def test_the_count_of_a_group_says_if_it_leaves_out_failed_sends(self):
+        self.assertIn("1,408 acknowledged records exactly once", self.output("failed_sends_in_log"))
+
+    def test_advice_that_stops_the_writes_does_not_claim_to_help_the_readers(self):
+        self.assertRegex(self.output("isolated_leader_with_acks_one", reruns=True),
+                         r"0 lost records instead of \d+, but writes now stop")
+
+
 if __name__ == "__main__":
     ASSIZE = str(pathlib.Path(sys.argv.pop(1)).resolve())
     unittest.main()

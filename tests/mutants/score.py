@@ -182,6 +182,11 @@ def holds_without_mutant(plan: str, hunt: list, folder: Path) -> bool:
 def hunt_for(name: str, hunt: list, seeds: Path, folder: Path) -> dict:
     shutil.rmtree(folder, ignore_errors=True)  # The corpus of an interrupted hunt would be run.
     folder.mkdir(parents=True)
+    record = {"killed": False, "cpu_seconds": 0.0, "alarms": [],
+              "cpu_seconds_of_run": float((seeds.parent / "cost").read_text())}
+    # A systematic hunt could not even list its steps if all runs were skipped.
+    if not (seeds / name).exists():
+        return record | {"runs": read_hunt(seeds.parent)["runs"], "evaluated": 0}
     kill, alarms, has_ended = None, [], False
     with Child([*hunt, "-j", "1", "--out", folder], folder / "log", ASSIZE_MUTANT=name,
                ASSIZE_MUTANT_SEEDS=str(seeds)) as child:
@@ -195,14 +200,13 @@ def hunt_for(name: str, hunt: list, seeds: Path, folder: Path) -> dict:
                     kill = kind
                     break
                 alarms.append(kind["signature"])
-    record = {"killed": bool(kill), "cpu_seconds": round(child.cpu_seconds, 1), "alarms": alarms,
-              "cpu_seconds_of_run": float((seeds.parent / "cost").read_text())}
+    record |= {"killed": bool(kill), "cpu_seconds": round(child.cpu_seconds, 1), "alarms": alarms}
     if kill:
         return record | {"runs": kill["first_run"], "guarantee": kill["property"],
                          "signature": kill["signature"], "plan": kill["plan"]}
     if not has_reached_its_end(result):
         raise Unscored(f"the hunt did not reach its end: see {folder / 'log'}")
-    evaluated = len(set((seeds / name).read_text().split())) if (seeds / name).exists() else 0
+    evaluated = len(set((seeds / name).read_text().split()))
     return record | {"runs": result["runs"], "evaluated": evaluated,
                      "over_limit": result["endings"].get("over limit", 0)}
 

@@ -109,12 +109,12 @@ class Score(unittest.TestCase):
 
     def test_changed_sources_are_copied_alone_and_scored_anew(self):
         self.write("sim/old.cpp", "old\n")
-        self.score("--only", "unreached")
+        self.score("--only", "missed")
         untouched = self.copy / "sim/time.cpp"
         os.utime(untouched, (1, 1))
         (self.root / "sim/old.cpp").unlink()
         self.edit("dies 0", "dies anew")
-        self.assertEqual(self.score("--only", "unreached")[0], 0)
+        self.assertEqual(self.score("--only", "missed")[0], 0)
         self.assertEqual((untouched.read_text(), untouched.stat().st_mtime), ("time\n", 1))
         self.assertFalse((self.copy / "sim/old.cpp").exists())
         self.assertIn("dies anew", (self.copy / "model/log.cpp").read_text())

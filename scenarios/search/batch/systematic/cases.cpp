@@ -1,6 +1,7 @@
 #include "scenarios/search/batch/systematic/cases.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -86,7 +87,7 @@ FaultCases::FaultCases(Plan base, StepFaultRules rules, const std::vector<StepSa
                                      : std::string(name_of(fault.plan.action));
         if (known.emplace(name, fault.victim, step).second) first_faults_.push_back(i);
         if (!is_housekeeping(cases_[i].step) && (fault.victim.empty() || !fault.is_only_for_middle))
-            pool_.push_back(fault.plan);
+            pool_[fault.name].push_back(fault.plan);
     }
 }
 
@@ -152,7 +153,9 @@ Plan FaultCases::random_plan(std::uint64_t seed) const {
     const std::size_t all = own + (is_brief ? kBriefFaults : 1 + random.below(3));
     bool has_failed_server = false;
     for (int draws = 0; !pool_.empty() && plan.faults.size() < all && draws < kMaxDraws; ++draws) {
-        FaultPlan fault = pool_[random.below(pool_.size())];
+        const auto& alike =
+            std::next(pool_.begin(), random.between(0, std::ssize(pool_) - 1))->second;
+        FaultPlan fault = alike[random.below(alike.size())];
         if (is_brief && length_of_fault(fault) > 1_s) continue;
         // Kafka's guarantees must hold, or else the session says nothing about the application.
         const auto targets = references_of(fault.action).targets;

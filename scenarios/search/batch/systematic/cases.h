@@ -61,7 +61,9 @@ private:
     StepFaultRules rules_;
     std::vector<FaultCase> cases_;
     std::vector<std::size_t> first_faults_;
-    std::vector<FaultPlan> pool_;  // The faults from which random plans are made.
+    /// The faults from which random plans are made, by StepFault::name. Each name is equally
+    /// likely, however many steps and errors it has.
+    std::map<std::string, std::vector<FaultPlan>> pool_;
 };
 
 }  // namespace assize::scenarios

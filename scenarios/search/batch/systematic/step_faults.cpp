@@ -100,8 +100,7 @@ private:
                    : role == kService ? kBriefDowntime
                                       : rules_.failover;
         if (is_client) return rules_.pauses.at(role_in_steps(process));
-        // A replaced leader can still acknowledge records only if its clients have not given up
-        // yet.
+        // A replaced leader can acknowledge records only while its clients still wait.
         return is_for_app_ ? rules_.silence : rules_.failover;
     }
 
@@ -142,9 +141,9 @@ private:
         }
         if (!is_for_app_ || has_service_) return;
         message.fate = kError;
-        for (const std::string& error : rules_.errors(kind_)) {
-            message.error = error;
-            add("error response", {message, start_for_message(), lasts}, of_server_)
+        for (const StepError& error : rules_.errors(kind_)) {
+            message.error = error.name;
+            add(std::string(error.kind), {message, start_for_message(), lasts}, of_server_)
                 .is_only_for_middle = true;
         }
     }

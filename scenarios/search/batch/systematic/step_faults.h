@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/plan/plan.h"
@@ -14,6 +15,12 @@ namespace assize::scenarios {
 
 /// Returns a duration in whole seconds that safely exceeds `timeout`.
 sim::Duration beyond_timeout(sim::Duration timeout);
+
+/// An error with which a broker may answer.
+struct StepError {
+    std::string_view kind;  // The column of the fault map, such as "fatal error".
+    std::string name;       // For example "UNKNOWN_SERVER_ERROR".
+};
 
 /// What the faults of a step depend on, apart from the step.
 struct StepFaultRules {
@@ -27,8 +34,8 @@ struct StepFaultRules {
 
     // The following members are set only for an application.
     sim::Duration outage = sim::Duration::zero();  // The downtime of all brokers, or of a service.
-    /// Returns the names of the errors that a broker may return at the steps of a class.
-    std::function<std::vector<std::string>(const StepClass&)> errors = {};
+    /// Returns the errors that a broker may return at the steps of a class.
+    std::function<std::vector<StepError>(const StepClass&)> errors = {};
     bool has_late_requests = true;
 
     bool is_for_application() const { return errors != nullptr; }

@@ -53,17 +53,20 @@ bool can_get_error(std::string_view error, model::ApiName api,
 }
 
 /// If an error replaces a response, the broker still executes the request.
-std::vector<std::string> errors_at_step(const StepClass& step,
-                                        const checkers::ClientsSummary& seen) {
+std::vector<StepError> errors_at_step(const StepClass& step, const checkers::ClientsSummary& seen) {
     const model::ApiName api = step.api;
-    const bool is_after_write = step.type == StepType::kResponse && api != "Fetch";
-    if (is_after_write && (api == "Heartbeat" || api == "ConsumerGroupHeartbeat")) return {};
-    const std::string names =
-        is_after_write ? std::string(kErrorsAfterWrite)
-                       : fmt::format("{} {} {}", kFatalError, kErrorsOfMembers, kPassingErrors);
-    std::vector<std::string> errors;
-    for (const std::string_view each : model::config::Words(names, ' ')) {
-        if (can_get_error(each, api, seen)) errors.emplace_back(each);
+    std::vector<StepError> errors;
+    const auto add = [&](std::string_view kind, std::string_view names) {
+        for (const std::string_view each : model::config::Words(names, ' ')) {
+            if (can_get_error(each, api, seen)) errors.push_back({kind, std::string(each)});
+        }
+    };
+    if (step.type == StepType::kRequest || api == "Fetch") {
+        add("fatal error", kFatalError);
+        add("membership error", kErrorsOfMembers);
+        add("retriable error", kPassingErrors);
+    } else if (api != "Heartbeat" && api != "ConsumerGroupHeartbeat") {
+        add("retriable error", kErrorsAfterWrite);
     }
     return errors;
 }
@@ -104,8 +107,7 @@ StepFaultRules application_fault_rules(const AppPlan& app, const checkers::Clien
         .outage = kLongOutage,
         .errors = [seen](const StepClass& step) { return errors_at_step(step, seen); },
         // Unless the client implements KIP-890, a late request can end or join the next
-        // transaction,
-        // through no fault of the application.
+        // transaction, through no fault of the application.
         .has_late_requests = seen.transactions.empty()};
 }
 

@@ -443,7 +443,8 @@ std::vector<ClientWarning> ReadingAccount::warnings() const {
                 {"commit_pause", name, 0,
                  fmt::format("the committed offsets of group {} did not advance for {} "
                              "s, although it had fetched further records",
-                             name, group.longest_commit_pause / sim::Duration::seconds(1))});
+                             name, group.longest_commit_pause / sim::Duration::seconds(1)),
+                 group.longest_commit_pause});
         }
         if (group.commits_beside == 0 || group.commits_in_transactions) continue;
         all.push_back({"commit_beside_transaction", name, 0,

@@ -53,6 +53,7 @@ struct ClientWarning {
     std::string group;
     std::int64_t records = 0;  // The number of records that were definitely affected.
     std::string text = {};
+    sim::Duration pause = sim::Duration::zero();  // The length of a "commit_pause".
 };
 
 /// The activity of the real clients in a session. See docs/reports.md#real-clients.

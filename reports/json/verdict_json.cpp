@@ -285,6 +285,7 @@ static void members(JsonMembers& json, checkers::ClientWarning& warning) {
     json.required("group", warning.group);
     json.required("records", warning.records);
     json.required("text", warning.text);
+    json.optional("pause_ms", warning.pause, warning.pause > sim::Duration::zero());
 }
 
 static void members(JsonMembers& json, checkers::ClientsSummary& clients) {

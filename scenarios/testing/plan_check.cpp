@@ -151,10 +151,12 @@ PlanCheck check_every_step(const std::string& path, int depth, const PlanCheckOp
     if (!file) return failed_check(file.error());
     RunPlansOptions workers{.workers = os::number_of_cores(), .limits = limits_of_check(options)};
     const auto listed = list_cases(file->plan, file->endless_producers, depth, workers);
-    if (!listed) {
+    const Outcome& first = listed ? listed->without_faults : listed.error();
+    if (!listed || failure_to_report(first, options)) {
         const PlanCheck check = check_plan(file->plan, options);
         return check.result == PlanCheck::Result::kHeld
-                   ? failed_check("the search cannot start: " + listed.error().why)
+                   ? failed_check("the search cannot start: " +
+                                  (first.failures.empty() ? first.why : first.failures[0].summary))
                    : check;
     }
     const FaultCases& cases = listed->cases;

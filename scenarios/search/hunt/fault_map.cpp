@@ -49,8 +49,11 @@ ImpactInMap words_in_map(checkers::Impact impact) {
     return {};
 }
 
+/// After the default delivery.timeout.ms, an outage makes sends fail.
+constexpr sim::Duration kLongOutage = sim::Duration::seconds(120);
+
 /// Returns a phrase that can follow "12 cases".
-std::string phrase_for_cases(const CaseEffect& effect) {
+std::string phrase_for_cases(const CaseEffect& effect, CaseEffect without_faults) {
     using enum CaseState;
     if (effect.impact) {
         return fmt::format("{}{}", words_in_map(*effect.impact).phrase,
@@ -59,9 +62,12 @@ std::string phrase_for_cases(const CaseEffect& effect) {
     if (effect.state == kFailed) return "failed";
     if (effect.state == kKnownCause) return "met a known cause of violations";
     if (effect.state == kUndecided) return "could not be fully checked";
-    if (effect.reprocessed > 0) return "processed records again";
-    if (effect.failed_sends > 0) return "had failed sends";
-    return effect.outage > sim::Duration::zero() ? "had only an outage" : "had no effect";
+    // Any fault moves the end of an outage a little.
+    without_faults.outage += sim::Duration::seconds(1);
+    if (effect.reprocessed > without_faults.reprocessed) return "processed records again";
+    if (effect.failed_sends > without_faults.failed_sends) return "had failed sends";
+    if (effect.outage <= without_faults.outage) return "added no effect";
+    return effect.outage < kLongOutage ? "had only an outage" : "had an outage of minutes";
 }
 
 /// Returns true if the case had only effects that every user of Kafka has to expect.
@@ -70,8 +76,6 @@ bool is_harmless_case(const CaseEffect& effect) {
 }
 
 std::optional<Tone> tone_in_map(const CaseEffect& effect) {
-    // After the default delivery.timeout.ms, an outage makes sends fail.
-    constexpr sim::Duration kLongOutage = sim::Duration::seconds(120);
     if (effect.impact || effect.state == CaseState::kFailed) return Tone::kBad;
     const bool is_notable = effect.state > CaseState::kPassed ||
                             effect.reprocessed + effect.failed_sends > 0 ||
@@ -112,9 +116,11 @@ std::string case_in_words(const CaseResults& results, std::size_t index) {
 /// The cases that share a cell of a map, or a row of the table of effects.
 struct CaseGroup {
     std::int64_t cases = 0;
+    std::int64_t tried = 0;
     std::size_t worst = 0;  // An index in CaseResults::cases.
 
     void add(const CaseResults& results, std::size_t index) {
+        tried += results.cases[index].effect.is_tried();
         if (cases++ == 0 || results.cases[index].effect.is_worse_than(results.cases[worst].effect))
             worst = index;
     }
@@ -125,7 +131,8 @@ std::vector<CaseGroup> cases_by_effect(const CaseResults& results) {
     std::map<std::string, CaseGroup> groups;
     for (std::size_t i = 0; i < results.cases.size(); ++i) {
         const CaseEffect& effect = results.cases[i].effect;
-        if (effect.is_tried()) groups[phrase_for_cases(effect)].add(results, i);
+        if (effect.is_tried())
+            groups[phrase_for_cases(effect, results.without_faults)].add(results, i);
     }
     auto sorted = sim::collect<CaseGroup>(groups, [](const auto& each) { return each.second; });
     sim::stable_sort(sorted, [&](const CaseGroup& one, const CaseGroup& other) {
@@ -159,7 +166,8 @@ FaultMapTable fault_map_after(const CaseResults& results, std::int64_t after) {
             const CaseGroup* group = sim::lookup(by_fault, fault);
             if (!group) continue;
             const CaseEffect& effect = results.cases[group->worst].effect;
-            cell.text = fmt::format("{} #{}", text_in_map(effect), group->worst + 1);
+            cell.text = fmt::format("{} #{}{}", text_in_map(effect), group->worst + 1,
+                                    effect.is_tried() && group->tried < group->cases ? "*" : "");
             cell.command = command_of_case(results, group->worst);
             cell.tone = tone_in_map(effect);
         }
@@ -169,8 +177,10 @@ FaultMapTable fault_map_after(const CaseResults& results, std::int64_t after) {
 
 std::vector<std::string> notes_on_map(const CaseResults& results) {
     return {
-        "A cell shows the worst of its cases: the effect, the longest outage of writes or reads, "
-        "and the number of the case. The client of a step sends the request, and the server "
+        "A cell shows the worst of its cases: its effect, its longest outage, and its number. A "
+        "star "
+        "means that other cases of the cell were not tried. The client of a step sends the "
+        "request, and the server "
         "responds. \"known\" marks a violation with a known cause, \"again\" counts the records "
         "that were processed again, and \"errors\" are failed sends.",
         fmt::format("The run without an added fault has this result: {}.",
@@ -216,14 +226,16 @@ std::string coverage_in_words(const CaseResults& results) {
     const std::string all = count_of(std::ssize(results.cases), "case");
     const bool has_pairs = results.depth > 1 && !results.lacks_second_faults;
     std::string words = fmt::format(
-        "{} {} of {} were tried, at {} of steps",
+        "{} {} of {} {} tried, at {} of steps",
         results.tried() == std::ssize(results.cases) ? "all" : grouped(results.tried()) + " of",
-        all, has_pairs ? "one or two faults" : "one fault", count_of(std::ssize(steps), "kind"));
+        all, has_pairs ? "one or two faults" : "one fault", results.tried() == 1 ? "was" : "were",
+        count_of(std::ssize(steps), "kind"));
     const std::vector<CaseGroup> groups = cases_by_effect(results);
     if (groups.empty() || is_harmless_case(results.cases[groups.front().worst].effect))
         return words;
-    return fmt::format("{}; {} of them {}", words, grouped(groups.front().cases),
-                       phrase_for_cases(results.cases[groups.front().worst].effect));
+    return fmt::format(
+        "{}; {} of them {}", words, grouped(groups.front().cases),
+        phrase_for_cases(results.cases[groups.front().worst].effect, results.without_faults));
 }
 
 bool is_clean_search(const CaseResults& results) {
@@ -240,7 +252,8 @@ void add_case_sections(Document& document, const HuntResult& result) {
                        sim::collect<Document::Row>(groups, [&](const CaseGroup& each) {
                            const CaseEffect& effect = results.cases[each.worst].effect;
                            return Document::Row{
-                               grouped(each.cases), phrase_for_cases(effect),
+                               grouped(each.cases),
+                               phrase_for_cases(effect, results.without_faults),
                                fmt::format("{} ({})", case_in_words(results, each.worst),
                                            text_in_map(effect))};
                        }));

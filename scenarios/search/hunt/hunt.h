@@ -36,6 +36,7 @@ struct SystematicOptions {
     CaseResults cases;
     std::uint64_t skipped = 0;  // The number of cases before --from-case.
     bool goes_on = false;       // True if runs with random faults follow the last case.
+    bool is_one_case = false;   // True for --case, which needs only the case after `skipped`.
 };
 
 /// A hunt ends as soon as it reaches any of these limits. An empty value means no limit.

@@ -11,6 +11,7 @@
 #include <fstream>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -135,7 +136,7 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (const auto& search = result.systematic; search && search->is_required) {
         const std::int64_t left = search->count(CaseState::kRemains) +
                                   (demands.all_parts ? search->count(CaseState::kElsewhere) : 0);
-        if (left > 0 || search->lacks_second_faults)
+        if (left > 0 || search->tried() == 0 || search->lacks_second_faults)
             return {ExitCode::kUndecided, "the search has not tried all its cases"};
     }
     return {};
@@ -293,8 +294,14 @@ std::vector<std::string> own_command(const char* name, const HuntSettings& setti
 
 /// Saves the plan of the case that --case names, and replaces this process by the command `words`,
 /// which runs that plan.
-ExitCode run_one_case(const Plan& plan, std::vector<std::string> words,
+ExitCode run_one_case(const Plan& plan, std::uint64_t first_seed, std::vector<std::string> words,
                       const HuntSettings& settings, const CommonOptions& common) {
+    if (plan.seed != first_seed) {
+        fmt::print(stderr,
+                   "assize: the search has fewer than {} cases, so this number selects one of "
+                   "the runs with random faults that follow them\n",
+                   settings.only_case);
+    }
     const fs::path folder = settings.folder({});
     const fs::path file = folder / fmt::format("case-{}.toml", settings.only_case);
     if (const auto written = os::write_whole_file(file, to_toml(plan, Defaults::kOmitted));
@@ -354,7 +361,8 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     AppHuntOptions options = application_options(settings, std::move(*given));
     if (!settings.only_case.empty()) {
         const auto plan = plan_of_application_case(options);
-        if (plan) return run_one_case(*plan, options.sessions.serve, settings, common);
+        if (plan)
+            return run_one_case(*plan, options.hunt.seed, options.sessions.serve, settings, common);
         return print_rejection(plan.error());
     }
     const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
@@ -425,11 +433,6 @@ std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) 
     return std::nullopt;
 }
 
-/// Returns the command of a systematic hunt, which determines its cases, or an empty string.
-std::string search_of(const HuntResult& result) {
-    return result.systematic ? result.systematic->command : "";
-}
-
 bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
     return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
            one.parts.end();
@@ -456,11 +459,16 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (ranks && settings.workers.empty()) settings.workers = "1";
     auto options =
         settings.is_real() ? settings.real_options(settings, common) : hunt_options(settings);
-    if (options && settings.systematic) options = with_systematic_source(std::move(*options));
+    if (options && settings.systematic) {
+        ProgressLine progress(common, "listing the steps");
+        options = with_systematic_source(std::move(*options), [&] {
+            progress.show([] { return "waiting for the runs that show them"; });
+        });
+    }
     if (!options) return print_error(options.error());
     if (!settings.only_case.empty()) {
         return run_one_case(options->source.plan(options->seed + options->systematic->skipped),
-                            own_command("run", settings), settings, common);
+                            options->seed, own_command("run", settings), settings, common);
     }
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
@@ -477,6 +485,8 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
                            "--merge takes only the folders of shards, such as out/hunt-1of4");
     if (options.out.empty()) options.out = "out/merged";
     std::optional<HuntResult> merged;
+    std::set<std::string> searches;  // The commands, which determine the cases.
+    bool needs_all_cases = false;
     for (const std::string& path : options.paths) {
         auto part = read_part(path);
         if (!part) return print_error(part.error());
@@ -484,18 +494,19 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
             return print_error(ExitCode::kBadInput,
                                fmt::format("{} has the same seeds as an earlier shard", path));
         }
-        if (merged && search_of(*merged) != search_of(*part)) {
-            return print_error(
-                ExitCode::kBadInput,
-                fmt::format("{} is not a part of the same systematic hunt as the earlier shards",
-                            path));
-        }
+        searches.insert(part->systematic ? part->systematic->command : "");
+        needs_all_cases |= part->systematic && part->systematic->is_required;
         if (merged) {
             merge(*merged, *part);
         } else {
             merged = std::move(*part);
         }
     }
+    // Different searches have no common coverage, so their cases count as ordinary runs.
+    if (searches.size() > 1) merged->systematic.reset();
+    if (searches.size() > 1 && needs_all_cases && merged->kinds.empty())
+        return print_error(ExitCode::kBadInput,
+                           "the folders are not parts of the same systematic hunt");
     for (FailureKind& kind : merged->kinds) {
         auto error = take_plan(kind, fs::path(options.out) / "corpus");
         if (error) merged->errors.push_back(std::move(*error));

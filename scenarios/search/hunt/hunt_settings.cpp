@@ -289,6 +289,8 @@ std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptio
         return bad_usage("--systematic takes exactly one scenario or plan");
     if (!settings.depth.empty() && settings.depth != "1" && settings.depth != "2")
         return bad_usage(fmt::format("--depth is '{}'; it is 1 or 2", settings.depth));
+    if (!settings.only_case.empty() && !settings.junit.empty())
+        return bad_usage("--junit does not work with --case, which makes a single run");
     std::int64_t first = 1;
     if (auto wrong = take_number(settings.only_case.empty() ? "--from-case" : "--case", first_case,
                                  1, first))
@@ -298,7 +300,8 @@ std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptio
                   .command = options.command,
                   .is_required = settings.systematic},
         .skipped = static_cast<std::uint64_t>(first - 1),
-        .goes_on = !settings.systematic || !settings.budget.empty() || !settings.runs.empty()};
+        .goes_on = !settings.systematic || !settings.budget.empty() || !settings.runs.empty(),
+        .is_one_case = !settings.only_case.empty()};
     if (first > 1)
         options.command = with_hunt_options(options.command, fmt::format(" --from-case {}", first));
     return std::nullopt;
@@ -406,6 +409,11 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
     if (!settings.bug.empty()) choice.bug = TRY(parse_bug(settings.bug).map_error(bad_usage));
 
+    if (settings.systematic && settings.seed.empty() && settings.paths.size() == 1 &&
+        settings.paths[0] != kSwarmPath) {
+        options.seed = std::visit([](const auto& each) { return each.seed; },
+                                  TRY(read_hunted(settings.paths[0], choice)).content);
+    }
     options.command = command_without_limits(settings, options.seed);
     if (auto wrong = take_systematic(settings, options)) return sim::Failure(std::move(*wrong));
     options.source = TRY(settings.command.empty() ? plan_source(settings, choice, options.seed)

@@ -25,21 +25,30 @@ LoadError why_no_cases(const Outcome& outcome, const std::string& command) {
 
 }  // namespace
 
-sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options) {
+sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
+                                                           const std::function<void()>& on_wait) {
     const os::Stopwatch stopwatch;
     std::optional<std::int64_t>& budget = options.limits.budget_seconds;
     const auto seconds_left = [&] { return *budget - stopwatch.elapsed_ns() / 1'000'000'000; };
-    const auto is_late = [&] { return budget && seconds_left() <= 0; };
+    const auto is_late = [&] {
+        on_wait();
+        return budget && seconds_left() <= 0;
+    };
     const PlanSource own = options.source;
     CaseResults& results = options.systematic->cases;
     auto listed =
         list_cases(own.plan(options.seed), own.endless_producers, static_cast<int>(results.depth),
-                   {options.workers, options.of_run, is_late, options.wall_seconds_of_run});
+                   {options.workers, options.of_run, is_late, options.wall_seconds_of_run},
+                   options.systematic->is_one_case ? std::optional(options.systematic->skipped)
+                                                   : std::nullopt);
     if (!listed && is_late()) {
         return sim::Failure(LoadError{
             ExitCode::kUndecided, "the budget ended before the steps were listed; raise --budget"});
     }
     if (!listed) return sim::Failure(why_no_cases(listed.error(), own.reproduce(options.seed)));
+    // Otherwise each case would inherit the failure, or hide it by chance.
+    if (!listed->without_faults.failures.empty())
+        return sim::Failure(why_no_cases(listed->without_faults, own.reproduce(options.seed)));
     if (listed->cases.all().empty()) {
         return sim::Failure(LoadError{ExitCode::kNothingRan,
                                       "the faults phase has no step; make phases.faults longer"});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "scenarios/launch/load_plan.h"
@@ -12,10 +13,12 @@
 namespace assize::scenarios {
 
 /// Lists the cases of the plan of the first seed, and makes them the plans of the hunt. The time
-/// that this takes is subtracted from the budget.
+/// that this takes is subtracted from the budget, and `on_wait` is called often meanwhile.
 /// Requires: `options.systematic` is set.
-/// Fails: The plan has no steps, it has no verdict without an added fault, or the budget ends.
-sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options);
+/// Fails: The plan has no steps, it fails or has no verdict without an added fault, or the budget
+/// ends.
+sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
+                                                           const std::function<void()>& on_wait);
 
 /// Appends the cases that `results` does not have yet, and states what they do not vary.
 void describe_cases(const FaultCases& cases, const HuntOptions& options, CaseResults& results);

@@ -153,7 +153,7 @@ class Reports(Searches):
         self.assertEqual(self.result("out/merged")["systematic"], self.result()["systematic"])
         self.assertEqual(self.result()["systematic"]["tried"], 9)
         self.search(UNDECIDED, "--runs", "1", "--seed", "2")
-        self.assertIn("not a part of the same",
+        self.assertIn("not parts of the same",
                       self.call(BAD_INPUT, PROGRAM, "hunt", "--merge", "out/hunt", "out/hunt-1of2"))
 
     @unittest.skipUnless(MPIRUN, "the program was built without MPI")
@@ -165,9 +165,17 @@ class Reports(Searches):
             self.assertEqual(self.result("ranks")[key], self.result()[key])
 
     def test_random_faults_use_the_rest_of_the_runs(self):
-        output = self.search(HELD, "--from-case", "1000", "--runs", "5")
+        output = self.search(UNDECIDED, "--from-case", "1000", "--runs", "5")  # It tries no case.
         self.assertIn("5 runs with random faults", output)
         self.assertGreaterEqual(sum(self.result()["fired"].values()), 5)
+        self.assertIn("fewer than 1000 cases", self.search(HELD, "--case", "1000"))
+
+    def test_the_search_starts_from_the_run_of_the_scenario(self):
+        self.write("seed = 5\n" + SCENARIO)
+        self.assertIn("--seed 5 ", self.search(UNDECIDED, "--runs", "1"))
+        output = self.call(VIOLATED, PROGRAM, "hunt", "coordinator_loses_decision", "--systematic",
+                           "--strict", "--shard", "1/400")
+        self.assertIn("because of the run without an added fault", output)
 
     def test_a_random_hunt_says_that_it_only_repeated_the_faults_of_the_scenario(self):
         self.write(SCENARIO + '[[fault]]\nat = "0s"\ncrash = "broker-1"\n')

@@ -22,8 +22,8 @@ struct FaultCase {
 };
 
 /// Returns the plan with a faults phase of the given length, in which more faults can be added. The
-/// plan's own faults end at their original times. They become optional, and no violation is
-/// expected any more, because an added fault can prevent both.
+/// plan's own faults do not last longer than the original phase allowed. They become optional, and
+/// no violation is expected any more, because an added fault can prevent both.
 Plan with_room_for_faults(Plan plan, sim::Duration phase);
 
 /// The cases of a systematic hunt, in the order in which they are tried. Each class of steps has

@@ -63,7 +63,8 @@ std::vector<ProducerPlan> endless_producers(Scenario scenario, std::uint64_t see
 
 sim::Result<ListedCases, Outcome> list_cases(const Plan& plan,
                                              const std::vector<ProducerPlan>& endless, int depth,
-                                             RunPlansOptions options) {
+                                             RunPlansOptions options,
+                                             std::optional<std::uint64_t> only_index) {
     StepFaultRules rules = step_fault_rules(plan);
     // The others may notice a fault only when it has ended, and then wait for a timeout.
     const sim::Duration last_step = plan.phases.faults + rules.longest() * (depth > 1 ? 2 : 0);
@@ -80,7 +81,9 @@ sim::Result<ListedCases, Outcome> list_cases(const Plan& plan,
     if (!outcome.has_verdict() || outcome.ending == kIdleFault || outcome.ending == kNothingRan)
         return sim::Failure(std::move(outcome));
     FaultCases cases(std::move(base), std::move(rules), outcome.steps);
-    if (depth > 1 && !add_recovery_cases(cases, last_step, options)) return sim::Failure(Outcome());
+    const bool needs_pairs = depth > 1 && !(only_index && *only_index < cases.all().size());
+    if (needs_pairs && !add_recovery_cases(cases, last_step, options))
+        return sim::Failure(Outcome());
     return ListedCases{std::move(cases), std::move(outcome)};
 }
 

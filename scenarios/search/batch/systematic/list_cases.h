@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "scenarios/plan/plan.h"
@@ -25,11 +26,12 @@ std::vector<ProducerPlan> endless_producers(Scenario scenario, std::uint64_t see
 /// and the depth, so that all shards of a hunt get the same cases.
 ///
 /// The producers go on sending while a case lasts. `endless` is the result of endless_producers(),
-/// or is empty if the plan comes from a plan file.
+/// or is empty if the plan comes from a plan file. If only one case is needed and it has one fault,
+/// `only_index` saves the time for listing the cases with two.
 /// Fails: A run was interrupted, or the run without an added fault is incomplete, has an idle fault
 /// or sends nothing. The error is the outcome of that run.
-sim::Result<ListedCases, Outcome> list_cases(const Plan& plan,
-                                             const std::vector<ProducerPlan>& endless, int depth,
-                                             RunPlansOptions options);
+sim::Result<ListedCases, Outcome> list_cases(
+    const Plan& plan, const std::vector<ProducerPlan>& endless, int depth, RunPlansOptions options,
+    std::optional<std::uint64_t> only_index = std::nullopt);
 
 }  // namespace assize::scenarios

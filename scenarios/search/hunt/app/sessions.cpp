@@ -80,6 +80,17 @@ Outcome outcome_without_verdict(const HuntedSession& session) {
                           .summary = why + ": see output.txt"}}};
 }
 
+/// A library goes on fetching while its application is blocked, so only the commits show that wait.
+std::optional<checkers::ClientOutage> longest_wait_of_readers(const checkers::Verdict& verdict) {
+    std::optional<checkers::ClientOutage> longest = verdict.run_impact.longest_read_outage;
+    if (!verdict.clients) return longest;
+    for (const checkers::ClientWarning& each : verdict.clients->warnings) {
+        if (each.pause > (longest ? longest->length() : sim::Duration::zero()))
+            longest.emplace().span = {sim::Instant::origin(), sim::Instant::origin() + each.pause};
+    }
+    return longest;
+}
+
 }  // namespace
 
 HuntedSession::~HuntedSession() {
@@ -193,8 +204,9 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
     outcome.run_impact.repeated = verdict.run_impact.repeated;
     outcome.run_impact.impacts = verdict.run_impact.impacts;
+    outcome.run_impact.failed = verdict.run_impact.failed;
     outcome.run_impact.longest_write_outage = verdict.run_impact.longest_write_outage;
-    outcome.run_impact.longest_read_outage = verdict.run_impact.longest_read_outage;
+    outcome.run_impact.longest_read_outage = longest_wait_of_readers(verdict);
     for (const FaultPlan& each : effective_plan(session).faults)
         outcome.fired.push_back(kind_in_words(each.action));
     for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);

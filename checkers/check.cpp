@@ -404,7 +404,9 @@ void CheckerSet::count(Verdict& verdict, const Decision& decision, OutsideEviden
     impact.longest_read_outage = time_account_->longest_reported(Activity::kRead);
     impact.topics = topic_impacts(run_, groups_.parts(run_), findings_, verdict.readers);
     verdict.advice = advise(verdict, run_, groups_.parts(run_), impact_collector_);
-    // These come after the advice, because no setting of Kafka corrects an application.
+    // These come after the advice, because no setting of Kafka corrects an application. If only the
+    // application has done harm, advice for an outage would seem to be the remedy.
+    if (impact.impacts.empty() && !outside.impacts.empty()) verdict.advice.clear();
     std::ranges::move(outside.impacts, std::back_inserter(impact.impacts));
     sort_worst_first(impact.impacts);
     std::ranges::move(outside.advice, std::back_inserter(verdict.advice));

@@ -93,7 +93,8 @@ void AppHistory::on_process(const Events& event) {
                        : !died                                ? nullptr
                        : died->death == sim::Death::kReturned ? " exited"
                                                               : " crashed";
-    if (!event.emitter || completed_) return;
+    // Assize itself stops the application at the end, which explains nothing.
+    if (!event.emitter || completed_ || was_stopped_idle_) return;
     const std::string name(trace_.name(event.emitter->process));
     const model::ProcessRole role = model::role_of_process(name);
     if (event.as<sim::ProcessStarted>()) last_messages_.erase(name);

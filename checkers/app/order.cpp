@@ -117,7 +117,9 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
         if (batch && batch->producer_id < 0 && output.event < ahead.output.event) {
             verdict.responsible->evidence =
                 "a producer without idempotence let a later batch pass an unacknowledged one. This "
-                "is a bug of the library if the application allows only one request in flight";
+                "is a bug of the library if the application allows only one request in flight, and "
+                "does "
+                "not send a failed record again itself";
         }
         if (batch) verdict.witness.push_back({batch->retried, "an attempt fails"});
     }

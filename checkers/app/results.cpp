@@ -211,12 +211,12 @@ void check_results(const Traffic& traffic, OutsideEvidence& outside) {
         if (summary.differing == 0) continue;
         PropertyVerdict description;
         tell_difference(summary, traffic.history, description);
+        const bool is_first = findings.violations.empty();
         outside.impacts.push_back(
             {Impact::kWrong, summary.differing,
              std::max({summary.differing, summary.records, std::ssize(found)}),
-             fmt::format("results in {} differ from the run without faults", summary.of),
-             findings.violations.empty() ? std::string(to_string(findings.property)) : "",
-             description.summary});
+             "results in " + summary.of + (is_first ? " differ from the run without faults" : ""),
+             is_first ? std::string(to_string(findings.property)) : "", description.summary});
         findings.violations.push_back(
             client_error(description, *findings.guarantee, summary.differing));
     }

@@ -92,6 +92,7 @@ constexpr StepWords kStepSentences[] = {
     {sim::ProcessDied::kName, "death=crash", "{who} crashes"},
     {sim::ProcessDied::kName, "death=returned", "{who} stops"},
     {sim::ProcessDied::kName, "", "{who} stops ({death:words})"},
+    {model::AppSignalled::kName, "", "{who} gets SIGTERM"},
     {model::BrokerFencingChanged::kName, "reason=broker_fenced",
      "the controller fences {broker:node}", kMinor},
     {model::BrokerFencingChanged::kName, "reason=polled",

@@ -86,14 +86,17 @@ private:
         return remarks_[static_cast<std::size_t>(&fault - events_.faults.data())];
     }
 
-    /// Returns the fault that stopped the process of a process_died event, or null.
+    /// Returns the fault behind a process_died or process_paused event, or null.
     const Fault* fault_behind(std::size_t event) const {
         const Fault* found = nullptr;
-        if (!events_.log.is<sim::ProcessDied>(event)) return found;
+        const bool is_pause = events_.log.is<sim::ProcessPaused>(event);
+        if (!is_pause && !events_.log.is<sim::ProcessDied>(event)) return found;
         for (const Fault& each : events_.faults) {
             const bool is_active = each.began < event && event < each.ended.value_or(event + 1);
-            if (each.stops_targets && is_active &&
-                sim::contains(each.targets, events_.log.process_of(event)))
+            const bool fits = is_pause
+                                  ? events_.text(each.began, &model::FaultBegan::area) == "pause"
+                                  : each.stops_targets;
+            if (fits && is_active && sim::contains(each.targets, events_.log.process_of(event)))
                 found = &each;
         }
         return found;

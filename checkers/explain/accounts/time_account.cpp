@@ -91,9 +91,11 @@ sim::Instant start_of_send(const state::Send& send, const OutageEvidence& eviden
 }
 
 void add_send(ClientWaits& waits, const state::Send& send, const state::Send& before,
-              const std::string& producer, const OutageEvidence& evidence) {
+              const std::string& producer, const OutageEvidence& evidence,
+              sim::Instant latest_end) {
     const RunTimes& times = evidence.times;
-    const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
+    const sim::Instant ended =
+        std::min(end_of_wait(evidence, producer, send.invoked, send.ended), latest_end);
     TimeSpan wait{start_of_send(send, evidence), ended};
     // The time between a failed send and the next send counts as waiting, unless the next send
     // succeeds immediately.
@@ -240,6 +242,10 @@ private:
             of_key[{send.topic, send.key}] = send.partition;
         }
         const std::pair start{none_, state::Send()};
+        std::map<std::uint32_t, sim::EventId> last_acknowledged;  // The send, by partition.
+        for (const state::Send& send : sends) {
+            if (send.ok()) last_acknowledged.insert_or_assign(send.partition, send.invoked);
+        }
         for (const state::Send& send : sends) {
             if (!send.invoked_at_all()) continue;
             std::uint32_t partition =
@@ -252,7 +258,13 @@ private:
                 partition = ledger_.logs().at(partition).before;
             auto& [waits, last] =
                 streams.try_emplace({send.incarnation, send.topic, partition}, start).first->second;
-            add_send(waits.all, send, std::exchange(last, send), name, *this);
+            // No request shows when a real producer gives up. It has done so if it writes later
+            // records.
+            const sim::EventId* later = sim::lookup(last_acknowledged, send.partition);
+            const bool is_abandoned =
+                clients_.back().is_real && !send.ok() && later && send.invoked < *later;
+            add_send(waits.all, send, std::exchange(last, send), name, *this,
+                     is_abandoned ? times.of(*later) : sim::Instant::never());
             if (!clients_.back().is_real) add_pending_send(waits.unanswered, send, name, *this);
         }
         // Sends without a known partition are sorted last. They are measured together with all

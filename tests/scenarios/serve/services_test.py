@@ -303,6 +303,11 @@ def tick():
         self.assertEqual(violated(verdict), {"app.result"})
         self.assertRegex(self.text_of(verdict), r"WRONG RESULTS: .* 21 \(int64\) instead of 20 ")
 
+    def test_a_second_wrong_result_has_a_sentence_of_its_own(self):
+        both = self.COUNT + '        send("sums", file.tell().to_bytes(8, "big"), b"all")\n'
+        verdict = self.consume(1, self.RESULT + self.RESULT.replace("counts", "sums") + CRASH, both)
+        self.assertIn("In addition, 1 of 1 results in sums was wrong.", self.text_of(verdict))
+
     def test_the_first_line_says_that_nothing_was_checked(self):
         verdict = self.consume(0, CRASH, self.COUNT)
         self.assertRegex(self.text_of(verdict), "PASSED: [^.]* the application were not checked")
@@ -432,6 +437,33 @@ class Waits(Sessions):
             (ended,) = [each for each in self.events(verdict, "send_ended")
                         if each["fact"]["outcome"] == "info"]
             self.assertLess(ended["t"] - crashed["t"], 10**6)
+
+    def test_a_send_that_was_given_up_does_not_wait_until_the_end(self):
+        hold = '[[fault]]\nat = "0s"\nmessage = { api = "Produce", from = ["app"], fate = "drop" }\n'
+        impatient = 'producer = Producer({**servers, "message.timeout.ms": 3000})\n'
+        verdict = self.consume(1, PIPELINE + hold + 'for = "8s"\n', impatient + self.FORWARD)
+        start, end = verdict["account"]["longest_write_outage"]["span_ms"]
+        self.assertLess(end - start, 15_000)
+
+    def test_a_loss_is_not_blamed_on_the_end_of_the_session(self):
+        handler = ('handle = lambda value: value == b"5" or time.sleep(9999 * (value == b"15")) '
+                   'or send("invoices", value)')
+        verdict = self.consume(1, PIPELINE + '[[fault]]\nat = "0s"\npause = "broker-1"\nfor = "1ms"\n',
+                               handler)
+        self.assertNotIn("was shut down", self.text_of(verdict))
+
+    def test_the_loss_of_an_application_gets_no_advice_for_an_outage(self):
+        crash = '[[fault]]\nat = "0s"\ncrash = "leader(orders-0)"\nfor = "20s"\n'
+        self.assertTrue(self.consume(0, PIPELINE + crash, self.FORWARD)["advice"])
+        handler = 'handle = lambda value: value == b"15" or send("invoices", value)'
+        self.assertFalse(self.consume(1, PIPELINE + crash, handler)["advice"])
+
+    def test_a_pause_is_one_step(self):
+        handler = 'handle = lambda value: value == b"6" or send("invoices", value)'
+        pause = CRASH.replace("crash", "pause").replace("nth = 7", "nth = 6")
+        text = self.text_of(self.consume(1, PIPELINE + pause, handler))
+        self.assertIn("app-1 freezes", text)
+        self.assertNotIn("is paused", text)
 
     def test_a_group_waits_for_the_copy_whose_member_has_expired(self):
         faults = """

@@ -19,6 +19,9 @@ namespace {
 constexpr sim::Duration kDowntimeOfClient = 1_s;
 /// The downtime of a service, and of a broker that has handed its work over.
 constexpr sim::Duration kBriefDowntime = 4_s;
+/// A pause that is too short for the usual timeouts, so that the process keeps its locks and
+/// partitions.
+constexpr sim::Duration kBriefPause = 5_s;
 
 /// Returns the faults of a process from which it recovers by itself.
 template <class... Faults>
@@ -40,6 +43,7 @@ public:
 
     std::vector<StepFault> all() {
         add_process_faults("client", step_.client);
+        if (rules_.has_rival_copies && !is_housekeeping(kind_)) add_brief_pause();
         add_process_faults("server", step_.server);
         if (kind_.type != StepType::kSync) add_message_faults();
         if (is_for_app_ && is_request_ && !is_housekeeping(kind_)) add_outage();
@@ -146,6 +150,14 @@ private:
             add(std::string(error.kind), {message, start_for_message(), lasts}, of_server_)
                 .is_only_for_middle = true;
         }
+    }
+
+    /// Another copy overtakes this one, which then completes its work out of order.
+    void add_brief_pause() {
+        const Target copy(kAppTarget);
+        add("brief pause of client", {fault::Pause{copy}, start_for_process(), kBriefPause},
+            TestedPart::kClient)
+            .victim = copy;
     }
 
     void add_outage() {

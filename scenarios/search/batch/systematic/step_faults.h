@@ -37,6 +37,7 @@ struct StepFaultRules {
     /// Returns the errors that a broker may return at the steps of a class.
     std::function<std::vector<StepError>(const StepClass&)> errors = {};
     bool has_late_requests = true;
+    bool has_rival_copies = false;
 
     bool is_for_application() const { return errors != nullptr; }
     sim::Duration longest() const;

@@ -108,7 +108,8 @@ StepFaultRules application_fault_rules(const AppPlan& app, const checkers::Clien
         .errors = [seen](const StepClass& step) { return errors_at_step(step, seen); },
         // Unless the client implements KIP-890, a late request can end or join the next
         // transaction, through no fault of the application.
-        .has_late_requests = seen.transactions.empty()};
+        .has_late_requests = seen.transactions.empty(),
+        .has_rival_copies = app.copies > 1};
 }
 
 StepFaultRules with_faults_up_to(StepFaultRules rules, sim::Duration most) {

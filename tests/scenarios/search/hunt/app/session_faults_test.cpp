@@ -86,6 +86,16 @@ TEST(SessionFaults, hit_the_application_first_then_its_services_and_then_its_lib
     EXPECT_EQ(outages, std::set<std::string>({"brokers", "service-db"}));
 }
 
+TEST(SessionFaults, pause_one_of_several_copies_both_within_and_beyond_its_timeouts) {
+    const FaultCases cases = cases_of_application();
+    std::set<bool> outlasts_session;
+    for (const FaultCase& each : cases.all()) {
+        if (kind_in_words(each.fault.plan.action) == "pause of a copy")
+            outlasts_session.insert(each.fault.plan.lasts > 6_s);
+    }
+    EXPECT_EQ(outlasts_session.size(), 2U);
+}
+
 TEST(SessionFaults, have_only_the_errors_that_kafka_returns_to_such_a_client) {
     EXPECT_EQ(errors_at_requests(cases_of_application(), "InitProducerId"),
               std::set<std::string>({"COORDINATOR_LOAD_IN_PROGRESS", "UNKNOWN_SERVER_ERROR"}));

@@ -164,6 +164,19 @@ ctypes.CDLL(None).syscall(159, 0)
                                 + ASYNC_CLIENT)
         self.assertRegex(output, r"(?s)^1000\nassize\n.*libc.so")
 
+    def test_a_thread_that_polls_inside_a_lock_lets_a_waiter_have_it(self):
+        _, output = self.python(0, """
+import select, threading, time
+lock, start = threading.Lock(), time.monotonic()
+waiter = threading.Timer(1, lambda: lock.acquire() and lock.release())
+waiter.start()
+while waiter.is_alive() and time.monotonic() < start + 5:
+    with lock:
+        select.select([], [], [], 0)
+print(int(time.monotonic() - start))
+""" + ASYNC_CLIENT)
+        self.assertEqual(output.split()[0], "1")
+
     def test_short_lines_in_a_pipe_take_no_time(self):
         line = "for i in $(seq 999); do echo $i; done | grep 1 >/dev/null && date -u +%T"
         _, output = self.python(0, f"import os; os.system({line!r})" + ASYNC_CLIENT)

@@ -65,6 +65,15 @@ CallResult wait_on_futex(Call& call, sim::Deadline deadline) {
     return waited == Waited::kReady ? 0 : waited == Waited::kTimedOut ? -ETIMEDOUT : -EINTR;
 }
 
+/// A thread that polls in a loop may make all its calls inside a lock. It would always take that
+/// lock again before a waiter runs, which no real scheduler keeps up for long.
+void let_waiters_run(Call& call) {
+    constexpr int kPollsOfBusyLoop = 8;
+    const SupervisorOptions& options = call.guest.supervisor.options;
+    if (options.slows_spinning && call.thread.idle_calls + call.thread.spins >= kPollsOfBusyLoop)
+        call.fiber.sleep(sim::Duration::microseconds(1));
+}
+
 CallResult wake_futex(Call& call, int most) {
     int woken = 0;
     std::erase_if(call.thread.process.futex_waiters, [&](const FutexWaiter& each) {
@@ -75,6 +84,7 @@ CallResult wake_futex(Call& call, int most) {
     if (woken == 0 && (call[1] & FUTEX_PRIVATE_FLAG) == 0) {
         for (GuestProcess& process : call.guest.processes) wake_changed_futexes(process);
     }
+    if (woken > 0) let_waiters_run(call);
     return woken;
 }
 

@@ -206,6 +206,22 @@ private:
         return concerns_partition && (log.is<model::BecameLeader>(event) || changes_isr(event));
     }
 
+    /// Adds the abort of a transaction whose timeout has made the sends of the waiting client fail.
+    void add_transaction_timeout(const checkers::ClientOutage& outage) {
+        const auto is_its_timeout = [&](const checkers::ClientError& each) {
+            return each.client == outage.client &&
+                   each.kind == checkers::ClientErrorKind::kTransactionTimeout;
+        };
+        if (std::ranges::none_of(run_.verdict.run_impact.client_errors, is_its_timeout)) return;
+        for (const std::size_t event : events_.of({model::TransactionStateChanged::kName})) {
+            if (events_.log[event].at >= outage.span.from &&
+                events_.log[event].at <= outage.span.to &&
+                events_.text(event, &model::TransactionStateChanged::reason) ==
+                    model::kTransactionTimeoutReason)
+                return add(event, event_sentence(events_, event));
+        }
+    }
+
     /// Adds the events that the recorded causes describe, such as a timeout.
     void add_recorded_events(const checkers::ClientOutage& outage) {
         std::vector<sim::EventId> ids = outage.events;
@@ -263,6 +279,7 @@ private:
                 add(event, event_sentence(events_, event));
         }
         add_recorded_events(*outage);
+        add_transaction_timeout(*outage);
         if (outage->kind == checkers::OutageKind::kOpenTransaction) add_last_marker(outage->span);
         const bool lasts = outage->span.to >= events_.log[events_.log.size() - 1].at;
         const std::string sentence = fmt::format(

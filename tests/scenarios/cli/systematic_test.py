@@ -45,7 +45,7 @@ config = { "request.timeout.ms" = 6000 }
 warm_up = "1s"
 faults = "1s"
 """
-ACKS_ONE = "--set=producer.config.acks=1"
+ACKS_ONE = "--set=producer.0.config.acks=1"
 CONSUMER = """
 [[consumer]]
 group = "billing"
@@ -203,7 +203,9 @@ class Reports(Searches):
         self.assertRegex(self.call(1, *test, SCENARIO="own.toml"), r"Case \d+ of \d+ \(pause of")
 
     def test_depth_two_attacks_the_recovery(self):
-        self.search(UNDECIDED, "--depth", "2", "--from-case", "1000", "--runs", "10")
+        self.search(UNDECIDED, "--runs", "1")
+        first_pair = str(self.result()["systematic"]["cases"] + 1)
+        self.search(UNDECIDED, "--depth", "2", "--from-case", first_pair, "--runs", "10")
         cases = self.result()["systematic"]["results"]
         steps = {each["step"] for each in cases if "after" in each}
         self.assertIn("BrokerRegistration request from broker to controller", steps)
@@ -220,7 +222,7 @@ class WithDefaultTimeouts(Searches):
 
     def test_a_producer_without_idempotence_duplicates_records(self):
         self.write(DEFAULTS % 2)
-        self.search(HELD, "--set=producer.config.enable.idempotence=false")
+        self.search(HELD, "--set=producer.0.config.enable.idempotence=false")
         self.assertIn(("lost message", "Produce response"), self.faults_with("repeated"))
 
     def test_a_commit_before_the_processing_skips_records(self):

@@ -439,17 +439,18 @@ class Waits(Sessions):
             self.assertLess(ended["t"] - crashed["t"], 10**6)
 
     def test_a_send_that_was_given_up_does_not_wait_until_the_end(self):
-        hold = '[[fault]]\nat = "0s"\nmessage = { api = "Produce", from = ["app"], fate = "drop" }\n'
+        drop = ('[[fault]]\nat = "0s"\nfor = "8s"\n'
+                'message = { api = "Produce", from = ["app"], fate = "drop" }\n')
         impatient = 'producer = Producer({**servers, "message.timeout.ms": 3000})\n'
-        verdict = self.consume(1, PIPELINE + hold + 'for = "8s"\n', impatient + self.FORWARD)
+        verdict = self.consume(1, PIPELINE + drop, impatient + self.FORWARD)
         start, end = verdict["account"]["longest_write_outage"]["span_ms"]
         self.assertLess(end - start, 15_000)
 
     def test_a_loss_is_not_blamed_on_the_end_of_the_session(self):
         handler = ('handle = lambda value: value == b"5" or time.sleep(9999 * (value == b"15")) '
                    'or send("invoices", value)')
-        verdict = self.consume(1, PIPELINE + '[[fault]]\nat = "0s"\npause = "broker-1"\nfor = "1ms"\n',
-                               handler)
+        harmless = '[[fault]]\nat = "0s"\npause = "broker-1"\nfor = "1ms"\n'
+        verdict = self.consume(1, PIPELINE + harmless, handler)
         self.assertNotIn("was shut down", self.text_of(verdict))
 
     def test_the_loss_of_an_application_gets_no_advice_for_an_outage(self):

@@ -44,7 +44,7 @@ void AppHistory::on_event(const Events& event) {
     } else if (const auto* state = event.as<model::TransactionStateChanged>()) {
         if (state->reason == model::kTransactionTimeoutReason)
             timeouts_.emplace(state->producer_id, event.id);
-    } else if (event.as<model::OffsetCommitted>()) {
+    } else if (event.as<model::OffsetCommitted>() || event.as<model::PendingOffsetsDecided>()) {
         commits_.push_back(now);
     } else {
         on_command_or_service(event);

@@ -26,12 +26,13 @@ namespace assize::checkers::app {
 /// and the text of each distinct identity.
 class AppHistory {
 public:
-    using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
-                           model::AppLineDamaged, model::AppSignalled, model::AppEnded,
-                           model::FaultBegan, model::TransactionStateChanged, sim::ProcessPaused,
-                           sim::ProcessDied, sim::ProcessStarted, model::OffsetCommitted,
-                           model::ServiceMessage, model::ServiceConnectionLost, model::AppListed,
-                           model::AppCommandEnded, model::RecordContentRead>;
+    using Events =
+        EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
+                model::AppLineDamaged, model::AppSignalled, model::AppEnded, model::FaultBegan,
+                model::TransactionStateChanged, sim::ProcessPaused, sim::ProcessDied,
+                sim::ProcessStarted, model::OffsetCommitted, model::PendingOffsetsDecided,
+                model::ServiceMessage, model::ServiceConnectionLost, model::AppListed,
+                model::AppCommandEnded, model::RecordContentRead>;
     struct Accepted {
         std::uint32_t identity;
         Moment line;
@@ -84,7 +85,7 @@ public:
     const Listing& listing(std::int32_t number) const;
     /// Returns null if the command has not run. For a listing, use listing().
     const CommandEnd* end_of(model::AppCommand command) const;
-    /// Requires: The event is the commit of an offset.
+    /// Requires: The event is the commit of an offset, alone or with a transaction.
     sim::Instant time_of_commit(sim::EventId commit) const;
 
     // All of the following lists are in chronological order.

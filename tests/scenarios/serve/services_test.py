@@ -459,6 +459,20 @@ class Waits(Sessions):
         handler = 'handle = lambda value: value == b"15" or send("invoices", value)'
         self.assertFalse(self.consume(1, PIPELINE + crash, handler)["advice"])
 
+    def test_an_application_that_commits_only_in_transactions_can_be_stopped_early(self):
+        self.consume(2, PIPELINE, """
+producer = Producer({**servers, "transactional.id": "invoices"})
+producer.init_transactions()
+consumer.subscribe([source])
+while True:
+    if (record := consumer.poll(0.5)) is not None:
+        producer.begin_transaction()
+        send("invoices", record.value())
+        producer.send_offsets_to_transaction(consumer.position(consumer.assignment()),
+                                             consumer.consumer_group_metadata())
+        producer.commit_transaction()
+""", "--set", "producer.0.rate=1", "--for", "12s")
+
     def test_a_pause_is_one_step(self):
         handler = 'handle = lambda value: value == b"6" or send("invoices", value)'
         pause = CRASH.replace("crash", "pause").replace("nth = 7", "nth = 6")

@@ -1,0 +1,1 @@
+CREATE TABLE audit (id int PRIMARY KEY, action text NOT NULL);

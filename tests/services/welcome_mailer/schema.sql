@@ -1,0 +1,1 @@
+CREATE TABLE welcomed (id int PRIMARY KEY);

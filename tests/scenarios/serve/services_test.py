@@ -536,8 +536,9 @@ def handle(value):
 
     def test_a_hunt_does_not_excuse_a_hang_by_an_error_that_the_hang_does_not_need(self):
         (self.folder / "app.toml").write_text(PIPELINE + FEED)
-        done = assize("hunt", self.folder / "app.toml", "--virtual-time", "--seed", 1, "--runs", 4,
-                      "-j", 1, "--no-shrink", "--out", self.folder / "hunt", "--", DEBIAN_PYTHON,
+        # The number selects a random chain of faults that includes UNKNOWN_SERVER_ERROR.
+        done = assize("hunt", self.folder / "app.toml", "--virtual-time", "--seed", 1, "--runs", 1,
+                      "--from-case", 1007, "-j", 1, "--no-shrink", "--out", self.folder / "hunt", "--", DEBIAN_PYTHON,
                       "-c", CONSUMER % self.HANGS_AFTER_ERROR)
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         result = json.loads((self.folder / "hunt/hunt.json").read_text())

@@ -87,10 +87,16 @@ class ExplanationTest(unittest.TestCase):
             if not fix["tested"]:
                 continue
             after = json.loads(self.assize("run", *self.arguments, *options, NO_RERUNS, "--json"))
+            # A shorter outage of reads is not claimed if the readers only have nothing to read.
+            reads = size_in(fix["after"], "read_outage_ms")
+            starves = reads < min(size_in(fix["before"], "read_outage_ms"),
+                                  size_in(fix["after"], "write_outage_ms"))
             for when, verdict in ("before", self.verdict), ("after", after):
                 sizes = effects_in(verdict)
                 self.assertEqual({name: size_in(fix[when], name) for name in sizes}, sizes, options)
                 for name, size in sizes.items():
+                    if name == "read_outage_ms" and starves:
+                        continue
                     if name.endswith("_ms") and size > 12_000 and size_in(fix["after"], name):
                         self.assertRegex(" ".join(self.output.split()),
                                          rf"Tested with this seed: .* {size // 1000} s")

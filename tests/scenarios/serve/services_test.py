@@ -538,8 +538,8 @@ def handle(value):
         (self.folder / "app.toml").write_text(PIPELINE + FEED)
         # The number selects a random chain of faults that includes UNKNOWN_SERVER_ERROR.
         done = assize("hunt", self.folder / "app.toml", "--virtual-time", "--seed", 1, "--runs", 1,
-                      "--from-case", 1007, "-j", 1, "--no-shrink", "--out", self.folder / "hunt", "--", DEBIAN_PYTHON,
-                      "-c", CONSUMER % self.HANGS_AFTER_ERROR)
+                      "--from-case", 1007, "-j", 1, "--no-shrink", "--out", self.folder / "hunt",
+                      "--", DEBIAN_PYTHON, "-c", CONSUMER % self.HANGS_AFTER_ERROR)
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         result = json.loads((self.folder / "hunt/hunt.json").read_text())
         self.assertEqual((result["repeated"], result["kinds"][0]["property"]), (1, "app.progress"))

@@ -118,8 +118,7 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
             verdict.responsible->evidence =
                 "a producer without idempotence let a later batch pass an unacknowledged one. This "
                 "is a bug of the library if the application allows only one request in flight, and "
-                "does "
-                "not send a failed record again itself";
+                "does not send a failed record again itself";
         }
         if (batch) verdict.witness.push_back({batch->retried, "an attempt fails"});
     }

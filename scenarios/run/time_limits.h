@@ -1,6 +1,6 @@
 #pragma once
 
-// How long a run waits in each of its phases.
+// The time limits of the phases of a run.
 
 #include <algorithm>
 

@@ -32,7 +32,7 @@ struct PlanSource {
 
 /// The options of a systematic hunt. Its case number N takes the place of the Nth seed.
 struct SystematicOptions {
-    /// The state of the cases before the first run. Those of an application are added later.
+    /// The state of the cases before the first run. An application's cases are added later.
     CaseResults cases;
     std::uint64_t skipped = 0;  // The number of cases before --from-case.
     bool goes_on = false;       // True if runs with random faults follow the last case.

@@ -25,7 +25,7 @@ enum class CaseState : std::uint8_t {
 };
 ENUM_NAMES(CaseState);
 
-/// What a run did to its users.
+/// The effect of one run on the users of the cluster.
 struct CaseEffect {
     CaseState state = CaseState::kRemains;
     std::optional<checkers::Impact> impact = std::nullopt;  // The worst one.
@@ -47,7 +47,7 @@ struct CaseResult {
     CaseEffect effect = {};
 };
 
-/// What a systematic hunt has covered.
+/// The cases of a systematic hunt, with the result of each.
 struct CaseResults {
     std::int64_t depth = 1;
     /// The command of the hunt without --from-case. The options of a case are added to it.

@@ -22,7 +22,7 @@ struct StepError {
     std::string name;       // For example "UNKNOWN_SERVER_ERROR".
 };
 
-/// What the faults of a step depend on, apart from the step.
+/// The durations and errors from which the faults of each step are made.
 struct StepFaultRules {
     /// The downtime or pause of a node, after which other nodes have taken over its work.
     sim::Duration failover;
@@ -46,7 +46,7 @@ struct StepFaultRules {
 /// Returns the rules that follow from the timeouts of a plan without an application.
 StepFaultRules step_fault_rules(const Plan& plan);
 
-/// What a fault tests. An application gets its faults in this order.
+/// The part of the system that a fault tests. An application gets its faults in this order.
 enum class TestedPart : std::uint8_t { kClient, kServices, kCluster };
 
 struct StepFault {

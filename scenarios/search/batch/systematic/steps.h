@@ -21,7 +21,7 @@ namespace assize::scenarios {
 enum class StepType : std::uint8_t { kRequest, kResponse, kSync };
 ENUM_NAMES(StepType);
 
-/// What the steps of one class have in common.
+/// The type, name and roles that the steps of one class share.
 struct StepClass {
     StepType type = StepType::kRequest;
     /// The name by which a fault selects the message, such as "Produce" or "INSERT". It is empty

@@ -52,7 +52,7 @@ class OutsideTests(unittest.TestCase):
 
     def test_what_holds_passes_and_writes_nothing(self):
         (self.folder / "ours.toml").write_text(SCENARIO)
-        self.output_of("*.keeps_its_promises", 0, cases=3)
+        self.output_of("*.keeps_its_guarantees", 0, cases=3)
         self.output_of("*.SurvivesOurScenario", 0)
         self.assertFalse((self.folder / "out").exists())
 

@@ -230,8 +230,9 @@ std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig&
 
 Guarantee Contract::of(Property property) const {
     Guarantee guarantee = of_producers(property);
+    std::set<std::string_view> groups;
     for (const ConsumerSetup& consumer : setup_.consumers) {
-        if (!consumer.membership) continue;
+        if (!consumer.membership || !groups.insert(consumer.membership->group).second) continue;
         auto of_group = guarantee_for_group(property, setup_, consumer.membership->group);
         if (of_group && of_group->is_guaranteed()) return std::move(*of_group);
         // Exactly-once is mainly about pipelines, and orderly handover is about groups. For these

@@ -87,17 +87,20 @@ std::map<std::string, std::vector<ProcessSpan>> process_spans(const EventLog& lo
                    model::PartitionChanged, model::PartitionAssigned, model::PartitionRevoked>(i);
         if (!is_about_process && (!is_about_role || describer.partition_of(i) != partition))
             continue;
-        if (log.is<model::PartitionChanged>(i)) {
-            take_decision(statuses, log, describer, i);
-        } else {
-            take_own_event(statuses[std::string(log.process_of(i))], log, i);
-        }
-        for (const auto& [name, status] : statuses) {
+        const auto update_spans = [&](const std::string& name, const ProcessStatus& status) {
             const auto state = status.state(!describer.zookeeper().servers().empty());
             std::vector<ProcessSpan>& own = spans[name];
             if (own.empty() || own.back().state != state ||
                 own.back().leader_epoch != status.leader_epoch)
                 own.push_back({i, state, status.leader_epoch});
+        };
+        if (log.is<model::PartitionChanged>(i)) {
+            take_decision(statuses, log, describer, i);
+            for (const auto& [name, status] : statuses) update_spans(name, status);
+        } else {
+            const std::string name(log.process_of(i));
+            take_own_event(statuses[name], log, i);
+            update_spans(name, statuses[name]);
         }
     }
     return spans;

@@ -242,9 +242,12 @@ private:
             of_key[{send.topic, send.key}] = send.partition;
         }
         const std::pair start{none_, state::Send()};
+        // No request shows when a real producer gives up. It has done so if it writes later
+        // records.
         std::map<std::uint32_t, sim::EventId> last_acknowledged;  // The send, by partition.
         for (const state::Send& send : sends) {
-            if (send.ok()) last_acknowledged.insert_or_assign(send.partition, send.invoked);
+            if (clients_.back().is_real && send.ok())
+                last_acknowledged.insert_or_assign(send.partition, send.invoked);
         }
         for (const state::Send& send : sends) {
             if (!send.invoked_at_all()) continue;
@@ -258,11 +261,8 @@ private:
                 partition = ledger_.logs().at(partition).before;
             auto& [waits, last] =
                 streams.try_emplace({send.incarnation, send.topic, partition}, start).first->second;
-            // No request shows when a real producer gives up. It has done so if it writes later
-            // records.
             const sim::EventId* later = sim::lookup(last_acknowledged, send.partition);
-            const bool is_abandoned =
-                clients_.back().is_real && !send.ok() && later && send.invoked < *later;
+            const bool is_abandoned = !send.ok() && later && send.invoked < *later;
             add_send(waits.all, send, std::exchange(last, send), name, *this,
                      is_abandoned ? times.of(*later) : sim::Instant::never());
             if (!clients_.back().is_real) add_pending_send(waits.unanswered, send, name, *this);

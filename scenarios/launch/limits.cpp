@@ -38,13 +38,7 @@ void print_from_handler(std::string_view text) {
 
 std::int64_t default_memory_limit() {
     constexpr std::int64_t kMiB = 1 << 20;
-    std::int64_t bytes = std::int64_t{sysconf(_SC_PHYS_PAGES)} * sysconf(_SC_PAGESIZE);
-    for (const char* path :
-         {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
-        std::ifstream limit(path);
-        if (std::int64_t allowed = 0; limit >> allowed) bytes = std::min(bytes, allowed);
-    }
-    return bytes / 2 / kMiB * kMiB;
+    return os::total_memory_bytes() / 2 / kMiB * kMiB;
 }
 
 LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,

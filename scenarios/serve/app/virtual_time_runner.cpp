@@ -108,7 +108,6 @@ VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const os::PrivateFolder
             supervisor::SupervisorOptions{.sockets = sockets,
                                           .call_log = log_.parent_path() / kCallsFile,
                                           .free_calls = kFreeCallsOfCommand,
-                                          .separates_stacks = true,
                                           .tracks_connections = true,
                                           .slows_spinning = true,
                                           .wants_to_stop = is_session_ending});

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +13,12 @@
 #include <fstream>
 
 namespace assize::os {
+
+std::string kernel_release() {
+    utsname names{};
+    uname(&names);
+    return names.release;
+}
 
 ProcessorTicks processor_ticks() {
     std::ifstream file("/proc/stat");
@@ -33,6 +40,25 @@ std::string utc_now_in_ms() {
     char text[32] = {};
     std::strftime(text, sizeof text, "%F %T", gmtime_r(&seconds, &parts));
     return fmt::format("{}.{:03} UTC", text, ms % 1000);
+}
+
+std::int64_t total_memory_bytes() {
+    std::int64_t bytes = std::int64_t{sysconf(_SC_PHYS_PAGES)} * sysconf(_SC_PAGESIZE);
+    for (const char* path :
+         {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
+        std::ifstream limit(path);
+        if (std::int64_t allowed = 0; limit >> allowed) bytes = std::min(bytes, allowed);
+    }
+    return bytes;
+}
+
+std::int64_t available_memory_bytes() {
+    std::ifstream file("/proc/meminfo");
+    for (std::string word; file >> word;) {
+        if (std::int64_t kibibytes = 0; word == "MemAvailable:" && file >> kibibytes)
+            return std::min(kibibytes << 10, total_memory_bytes());
+    }
+    return total_memory_bytes();
 }
 
 std::int64_t resident_memory_bytes() {

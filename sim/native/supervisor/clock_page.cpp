@@ -17,11 +17,16 @@ namespace {
 constexpr std::int64_t kClockPage = 0x100000;
 constexpr std::int64_t kOwnVdso = kClockPage + 0x1000;
 
+/// AT_MINSIGSTKSZ, and a value that suffices for the registers of every processor.
+constexpr std::int64_t kAuxSignalStack = 51, kBytesOfSignalStack = 0x3000;
+
 struct ClockPage {
     std::array<timespec, 8> readings;  // By the id of the clock.
     std::int32_t reads_left = 2000;
     char null_device[12] = "/dev/null";
 };
+static_assert(kClockPage + std::int64_t{sizeof(ClockPage)} <= kSpareMemory &&
+              kSpareMemory + kBytesOfSpareMemory == kOwnVdso);
 
 // int clock_gettime(clockid_t id, timespec* result). It is machine code, because compiled code
 // would depend on the compiler's options.
@@ -71,14 +76,13 @@ timespec to_timespec(sim::Duration time) {
     return {time.nanoseconds() / 1'000'000'000, time.nanoseconds() % 1'000'000'000};
 }
 
-sim::Duration read_clock(const sim::Fiber& fiber, int clock) {
+sim::Duration read_clock(const sim::Fiber& fiber, int clock, sim::Duration uptime) {
     if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI)
         return fiber.wall_time().since_origin();
     const sim::Duration since_boot = fiber.now().since_origin();
     if (clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID)
         return since_boot / 128;
-    // Some programs treat a reading of zero as "never", so the host has been up for a while.
-    return since_boot + sim::Duration::seconds(1000);
+    return since_boot + uptime;
 }
 
 sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
@@ -115,6 +119,7 @@ sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
     while (tracee.read<std::int64_t>(at) != 0) at += 8;
     for (at += 8; const auto key = tracee.read<std::int64_t>(at); at += 16) {
         if (key == AT_SYSINFO_EHDR) tracee.write(at + 8, kOwnVdso);
+        if (key == kAuxSignalStack) tracee.write(at + 8, kBytesOfSignalStack);
         if (key == AT_RANDOM)
             tracee.write(tracee.read<std::int64_t>(at + 8),
                          std::array{random.next(), random.next()});
@@ -122,26 +127,12 @@ sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
     return {};
 }
 
-void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber) {
+void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime) {
     ClockPage page{};
     int clock = 0;
-    for (timespec& reading : page.readings) reading = to_timespec(read_clock(fiber, clock++));
+    for (timespec& reading : page.readings)
+        reading = to_timespec(read_clock(fiber, clock++, uptime));
     tracee.write(kClockPage, page);
-}
-
-bool emulate_time_stamp_counter(const Tracee& tracee, const sim::Fiber& fiber) {
-    if (tracee.signal() != SIGSEGV) return false;
-    Registers registers = tracee.registers();
-    const std::string code = tracee.read_bytes(registers.rip, 3);
-    const bool is_rdtscp = code == "\x0f\x01\xf9";
-    if (!is_rdtscp && !code.starts_with("\x0f\x31")) return false;
-    const std::int64_t count = read_clock(fiber, CLOCK_MONOTONIC).nanoseconds();
-    registers.rax = count & 0xffffffff;
-    registers.rdx = count >> 32;
-    if (is_rdtscp) registers.rcx = 0;
-    registers.rip += is_rdtscp ? 3 : 2;
-    tracee.set_registers(registers);
-    return true;
 }
 
 }  // namespace assize::supervisor

@@ -14,28 +14,28 @@
 
 namespace assize::supervisor {
 
+/// The clock page and the vDSO are below this address, and the program's own memory is above it.
+inline constexpr std::int64_t kEndOfClockPages = 0x200000;
+/// The rest of the clock page, which is executable and otherwise unused. See CallInjector.
+inline constexpr std::int64_t kSpareMemory = 0x100100, kBytesOfSpareMemory = 0xf00;
+
 /// The address of the text "/dev/null" in a program that has the clock page.
 std::int64_t address_of_null_device();
 
 timespec to_timespec(sim::Duration time);
 
 /// Returns the reading of a POSIX clock on the fiber's host. A clock of CPU time advances at a
-/// fixed fraction of the monotonic clock's rate.
-sim::Duration read_clock(const sim::Fiber& fiber, int clock);
+/// fixed fraction of the monotonic clock's rate. See Guest::uptime for `uptime`.
+sim::Duration read_clock(const sim::Fiber& fiber, int clock, sim::Duration uptime);
 
-/// Maps the clock page into a new program, and replaces its vDSO and the random bytes in its
-/// auxiliary vector.
+/// Maps the clock page into a new program, and replaces its vDSO and the entries of its auxiliary
+/// vector that are random or describe the processor.
 /// Fails: with Tracee::take_error(), or with ESRCH if the process was killed in the meantime.
 /// Requires: The last stop was Stop::kExec.
 sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random);
 
 /// Writes the current time to the clock page. It stands still until the next call. A thread that
 /// reads it very often makes a real system call, so a loop that watches the clock still ends.
-void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber);
-
-/// If the thread has stopped at rdtsc or rdtscp, executes that instruction with a counter of 1 GHz
-/// and returns true.
-/// Requires: The last stop was Stop::kSignal.
-bool emulate_time_stamp_counter(const Tracee& tracee, const sim::Fiber& fiber);
+void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime);
 
 }  // namespace assize::supervisor

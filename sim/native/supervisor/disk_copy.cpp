@@ -24,7 +24,7 @@ namespace {
 constexpr std::size_t kCopiedAtOnce = 4096;
 
 void set_time_of_file(const sim::Fiber& fiber, const std::filesystem::path& file) {
-    const timespec now = to_timespec(read_clock(fiber, CLOCK_REALTIME));
+    const timespec now = to_timespec(fiber.wall_time().since_origin());
     utimensat(AT_FDCWD, file.c_str(), std::array{now, now}.data(), 0);
 }
 

@@ -6,7 +6,15 @@
 #include <algorithm>
 #include <ctime>
 
+#include "sim/containers.h"
+
 namespace assize::supervisor {
+
+sim::Random& Thread::costs_of(std::int64_t call) {
+    if (sim::Random* known = sim::lookup(costs, call)) return *known;
+    return costs.emplace(call, random.split("call", static_cast<std::uint64_t>(call)))
+        .first->second;
+}
 
 std::ptrdiff_t GuestProcess::living_threads() const {
     return std::ranges::count_if(threads, [](const Thread& each) { return each.tracee.id() != 0; });

@@ -26,13 +26,19 @@ namespace assize::supervisor {
 struct GuestProcess;
 
 struct Thread {
-    Thread(Tracee traced, GuestProcess& owner, const std::string& name)
-        : tracee(traced), process(owner), number(name), label(name) {}
+    Thread(Tracee traced, GuestProcess& owner, const std::string& name, sim::Random own_random)
+        : tracee(traced), process(owner), number(name), label(name), random(own_random) {}
+
+    /// Returns the stream from which the costs of one system call are drawn. An additional call
+    /// therefore changes only the later costs of the same call in the same thread.
+    sim::Random& costs_of(std::int64_t call);
 
     Tracee tracee;
     GuestProcess& process;
     std::string number;  // For example "broker-1/37".
     std::string label;   // The number, followed by the name that the thread has given itself.
+    const sim::Random random;
+    std::map<std::int64_t, sim::Random> costs = {};
     sim::Condition woken = {};
     /// True if a signal was sent since the thread last found that none is pending for it.
     bool may_have_signal = false;
@@ -87,14 +93,18 @@ struct Guest {
     Supervisor& supervisor;
     const std::string name;
     const std::string disk_folder;  // See Program.
-    sim::Random costs;
+    const Sandbox& sandbox;
+    const sim::Random costs;
     sim::Random entropy;
-    std::uint16_t moved_port = 0;  // See Sandbox.
+    /// The reading of the monotonic clock when the host boots. It is not zero, which some programs
+    /// treat as "never". A copy continues with the clock of its image.
+    sim::Duration uptime = sim::Duration::seconds(1000);
 
     /// The processes in the order of their start. start_sandbox() creates the first one.
     std::list<GuestProcess> processes = {};
     sim::Condition changed = {};  // Notified at an exec, the end of a process, or a new timer.
     int exit_status = 0;
+    std::optional<std::string> error = {};  // The reason why the program could not be started.
     int threads_started = 0;
     std::uint16_t ports_chosen = 0;
     std::int64_t bytes_mapped = 0;

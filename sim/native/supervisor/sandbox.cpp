@@ -64,9 +64,12 @@ struct Launch {
         int opened = -1;
     };
     std::vector<Mount> mounts;
+    /// Pairs of a path and a content. Like Mount::to, the path is relative to `root`.
+    std::vector<std::pair<std::string, std::string>> texts;
+    const char* root;  // Null to keep the machine's root.
     std::string user_map;
     std::string group_map;
-    std::string users;  // The content of /etc/passwd, or empty to keep the machine's file.
+    bool replaces_users;
     std::vector<sock_filter> filter;
     std::vector<char*> arguments;
     std::vector<char*> environment;
@@ -83,7 +86,7 @@ struct Launch {
     }
 };
 
-std::vector<sock_filter> filter_of_calls() {
+std::vector<sock_filter> filter_of_calls(const Sandbox& sandbox) {
     std::vector<sock_filter> code{{BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, arch)},
                                   {BPF_JMP | BPF_JEQ, 1, 0, AUDIT_ARCH_X86_64},
                                   {BPF_RET, 0, 0, SECCOMP_RET_KILL_PROCESS},
@@ -92,6 +95,13 @@ std::vector<sock_filter> filter_of_calls() {
         if (!call.is_harmless) continue;
         code.push_back({BPF_JMP | BPF_JEQ, 0, 1, static_cast<std::uint32_t>(number)});
         code.push_back({BPF_RET, 0, 0, SECCOMP_RET_ALLOW});
+    }
+    if (sandbox.ignores_short_reads) {
+        constexpr std::uint32_t kPread = 17, kLongestShortRead = 64;
+        code.insert(code.end(), {{BPF_JMP | BPF_JEQ, 0, 3, kPread},
+                                 {BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, args[2])},
+                                 {BPF_JMP | BPF_JGT, 1, 0, kLongestShortRead},
+                                 {BPF_RET, 0, 0, SECCOMP_RET_ALLOW}});
     }
     code.push_back({BPF_RET, 0, 0, SECCOMP_RET_TRACE});
     return code;
@@ -107,31 +117,49 @@ bool write_setting(const char* path, std::string_view text) {
     return write(file.get(), text.data(), text.size()) >= 0;
 }
 
-void mount_folders(Launch& launch) {
-    launch.check(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0 &&
-                     mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) == 0,
-                 "mount /proc in a namespace", kAllowNamespaces);
-    // Open the sources first, because they may be in the folder that is about to be hidden.
-    for (Launch::Mount& each : launch.mounts) {
-        each.opened = open(each.from.c_str(), O_PATH);
-        launch.check(each.opened >= 0, each.from.c_str());
-    }
-    launch.check(mount("tmpfs", kMountFolder, "tmpfs", 0, nullptr) == 0, "mount a folder on /srv");
+constexpr const char* kFileOfUsers = "srv/.passwd";
+
+void fill_mount_folder(const Launch& launch) {
+    launch.check(mount("tmpfs", kMountFolder + 1, "tmpfs", 0, nullptr) == 0,
+                 "mount a folder on /srv");
     for (const Launch::Mount& each : launch.mounts) {
         std::array<char, 32> source{};
-        fmt::format_to(source.data(), "/proc/self/fd/{}", each.opened);
+        fmt::format_to(source.data(), "proc/self/fd/{}", each.opened);
         const char* to = each.to.c_str();
         launch.check((each.is_folder ? mkdir(to, 0755) : mknod(to, S_IFREG | 0644, 0)) == 0 &&
                          mount(source.data(), to, nullptr, MS_BIND | MS_REC, nullptr) == 0,
                      "mount the files of the program");
     }
-    constexpr const char* kUsers = "/srv/.passwd";
+    for (const auto& [path, text] : launch.texts) {
+        launch.check(
+            mknod(path.c_str(), S_IFREG | 0644, 0) == 0 && write_setting(path.c_str(), text) &&
+                utimensat(AT_FDCWD, path.c_str(), std::array<timespec, 2>{}.data(), 0) == 0,
+            "write the files of the program");
+    }
+}
+
+void mount_folders(Launch& launch) {
+    launch.check(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) == 0,
+                 "mount folders in a namespace", kAllowNamespaces);
+    // Open the sources first, because they may be in the folder that is about to be hidden.
+    for (Launch::Mount& each : launch.mounts) {
+        each.opened = open(each.from.c_str(), O_PATH);
+        launch.check(each.opened >= 0, each.from.c_str());
+    }
+    const char* root = launch.root;
+    launch.check(!root ? chdir("/") == 0
+                       : mount(root, root, nullptr, MS_BIND, nullptr) == 0 && chdir(root) == 0 &&
+                             mount("tmpfs", "dev", "tmpfs", 0, nullptr) == 0,
+                 "mount the root folder of the program");
+    launch.check(mount("proc", "proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) == 0,
+                 "mount /proc in a namespace", kAllowNamespaces);
+    fill_mount_folder(launch);
     launch.check(
-        launch.users.empty() ||
-            (mknod(kUsers, S_IFREG | 0644, 0) == 0 && write_setting(kUsers, launch.users) &&
-             utimensat(AT_FDCWD, kUsers, std::array<timespec, 2>{}.data(), 0) == 0 &&
-             mount(kUsers, "/etc/passwd", nullptr, MS_BIND, nullptr) == 0),
+        !launch.replaces_users || mount(kFileOfUsers, "etc/passwd", nullptr, MS_BIND, nullptr) == 0,
         "replace /etc/passwd in a namespace");
+    // After chroot() alone, /proc would show the supervisor the real paths of the program's files.
+    launch.check(!root || (mount(".", "/", nullptr, MS_MOVE, nullptr) == 0 && chroot(".") == 0),
+                 "change the root folder of the program");
     launch.check(chdir(launch.working_folder) == 0, "enter the working folder of the program");
 }
 
@@ -198,6 +226,31 @@ void isolate(Launch& launch) {
     }
 }
 
+sim::Result<void, std::string> add_files(const Sandbox& sandbox, Launch& launch) {
+    const auto mounted = [](const std::string& name) {
+        return fmt::format("{}/{}", kMountFolder + 1, name);
+    };
+    std::map<std::string, std::filesystem::path> mounts;
+    for (const auto& [name, path] : sandbox.mounts) mounts[mounted(name)] = path;
+    if (!sandbox.image.empty()) mounts[kImageInSandbox + 1] = sandbox.image;
+    for (const char* device : {"/dev/null", "/dev/random", "/dev/urandom"}) {
+        if (launch.root) mounts[device + 1] = device;
+    }
+    for (const auto& [to, from] : mounts) {
+        struct stat status{};
+        if (stat(from.c_str(), &status) != 0) {
+            return sim::Failure(
+                fmt::format("cannot find {}: {}", from.string(), std::strerror(errno)));
+        }
+        launch.mounts.push_back({from, to, S_ISDIR(status.st_mode)});
+    }
+    for (const auto& [name, text] : sandbox.texts) launch.texts.emplace_back(mounted(name), text);
+    if (const auto& home = sandbox.home_of_user)
+        launch.texts.emplace_back(kFileOfUsers,
+                                  fmt::format("assize:x:1000:1000::{}:/bin/sh\n", *home));
+    return {};
+}
+
 pid_t start_child(Launch& launch, os::OwnedDescriptor& other_end) {
     sigset_t all;
     sigset_t before;
@@ -233,10 +286,12 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
     os::OwnedDescriptor own_end(ends[0]), childs_end(ends[1]);
     const auto& home = sandbox.home_of_user;
     Launch launch{.mounts = {},
+                  .texts = {},
+                  .root = sandbox.root.empty() ? nullptr : sandbox.root.c_str(),
                   .user_map = fmt::format("{} {} 1", home ? 1000 : 0, geteuid()),
                   .group_map = fmt::format("{} {} 1", home ? 1000 : 0, getegid()),
-                  .users = home ? fmt::format("assize:x:1000:1000::{}:/bin/sh\n", *home) : "",
-                  .filter = filter_of_calls(),
+                  .replaces_users = home.has_value(),
+                  .filter = filter_of_calls(sandbox),
                   .arguments = os::arguments_of(sandbox.command),
                   .environment = os::arguments_of(sandbox.environment),
                   .working_folder = sandbox.working_folder.c_str(),
@@ -244,13 +299,7 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
                   .output = standard_output.get(),
                   .errors = output.get(),
                   .parent = childs_end.get()};
-    for (const auto& [name, path] : sandbox.mounts) {
-        struct stat status{};
-        if (stat(path.c_str(), &status) != 0)
-            return failure(("find " + path.string()).c_str(), nullptr);
-        launch.mounts.push_back(
-            {path, fmt::format("{}/{}", kMountFolder, name), S_ISDIR(status.st_mode)});
-    }
+    TRY(add_files(sandbox, launch));
     const pid_t child = start_child(launch, own_end);
     if (child < 0) return failure("create namespaces", kAllowNamespaces);
     childs_end = os::OwnedDescriptor();

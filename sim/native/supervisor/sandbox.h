@@ -16,6 +16,13 @@ namespace assize::supervisor {
 /// The folder in which a program sees Sandbox::mounts. It hides the machine's folder of that name.
 inline constexpr const char* kMountFolder = "/srv";
 inline constexpr const char* kMovedAddress = "127.0.0.2";  // See Sandbox::moved_port.
+inline constexpr const char* kImageInSandbox = "/srv/.image";
+
+/// The processor that a program sees, if can_hide_processor() is true.
+enum class Processor : bool {
+    kReal,   // The real one, without the instructions that return random numbers.
+    kFixed,  // An old one, which is the same on every machine.
+};
 
 /// A program and everything that it sees of the machine, apart from the machine's other files.
 ///
@@ -43,6 +50,18 @@ struct Sandbox {
     /// If the program binds this TCP port, it gets the port at kMovedAddress instead. A relay can
     /// then take its place at 127.0.0.1.
     std::uint16_t moved_port = 0;
+    /// The contents of further files in kMountFolder, by their names.
+    std::map<std::string, std::string> texts = {};
+    /// If this is not empty, the program sees this folder as "/", and none of the machine's other
+    /// files. It must have the empty folders dev, proc and srv.
+    std::filesystem::path root = {};
+    Processor processor = Processor::kReal;
+    /// If true, a call of pread() for at most 64 bytes is not trapped. It takes no time, and the
+    /// simulated disk can neither delay it nor make it fail.
+    bool ignores_short_reads = false;
+    /// If this is not empty, the program does not start afresh, but continues from this file of
+    /// Program::save_and_kill(). The saved program must have had the same `root` and `command`.
+    std::filesystem::path image = {};
 };
 
 /// Starts the first process of the sandbox, and returns its id. The process is stopped, and this

@@ -8,6 +8,7 @@
 
 #include "sim/host.h"
 #include "sim/native/supervisor/calls/timers.h"
+#include "sim/native/supervisor/image.h"
 #include "sim/native/supervisor/thread_loop.h"
 #include "sim/scope_exit.h"
 #include "sim/simulation.h"
@@ -68,9 +69,9 @@ sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
     Guest guest{.supervisor = supervisor_,
                 .name = fiber.process().name(),
                 .disk_folder = disk_folder_,
+                .sandbox = sandbox_,
                 .costs = random.split("costs"),
-                .entropy = random.split("entropy"),
-                .moved_port = sandbox_.moved_port};
+                .entropy = random.split("entropy")};
     running_ = &guest;
     const sim::ScopeExit at_end([&] {
         running_ = nullptr;
@@ -80,7 +81,17 @@ sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
     start_thread(guest, fibers, add_process(guest, first), first);
     while (!guest.processes.front().has_ended)
         guest.changed.wait(fiber, fire_timers(guest, fiber.now()));
+    if (guest.error) return sim::Failure(*guest.error);
     return guest.exit_status;
+}
+
+sim::Result<void, std::string> Program::save_and_kill(sim::Fiber& fiber,
+                                                      const std::filesystem::path& image) {
+    if (!running_) return sim::Failure(std::string("the program is not running"));
+    const auto saved = save_image(*running_, fiber, image);
+    running_->exit_status = 128 + SIGKILL;
+    end_process(*running_, running_->processes.front());
+    return saved;
 }
 
 void Program::terminate() {

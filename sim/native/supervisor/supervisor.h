@@ -34,9 +34,6 @@ struct SupervisorOptions {
     /// The number of calls in a row that take no time and let no other thread run. The count starts
     /// again when all threads of the program wait. The limit lets time pass in a busy loop.
     std::int64_t free_calls = 0;
-    /// If true, the addresses of the threads' stacks do not depend on the program's other memory.
-    /// Some libraries seed their random numbers with such an address.
-    bool separates_stacks = false;
     /// If true, the supervisor fills Supervisor::outside, keeps the programs from the machine's
     /// Unix domain sockets, and labels their connections for program_at().
     bool tracks_connections = false;
@@ -95,8 +92,13 @@ public:
 
     /// Runs the program, and returns its exit status as a shell reports it. When the function
     /// returns or the fiber is killed, all descendants of the program have ended.
-    /// Fails: start_sandbox() fails.
+    /// Fails: start_sandbox() fails, or Sandbox::image cannot be restored.
     sim::Result<int, std::string> run(sim::Fiber& fiber);
+    /// Saves the running program in a new file, for Sandbox::image. `fiber` is on the program's
+    /// host. See image.h for the parts that are saved.
+    /// Fails: The program has ended or has several processes, or the file cannot be written.
+    sim::Result<void, std::string> save_and_kill(sim::Fiber& fiber,
+                                                 const std::filesystem::path& image);
     /// Sends SIGTERM to the program's process group. Does nothing if it is not running.
     void terminate();
 

@@ -11,13 +11,16 @@
 #include "sim/native/os/subprocess.h"
 #include "sim/native/supervisor/calls/call.h"
 #include "sim/native/supervisor/clock_page.h"
+#include "sim/native/supervisor/image.h"
+#include "sim/native/supervisor/processor.h"
 #include "sim/simulation.h"
 
 namespace assize::supervisor {
 
 namespace {
 
-constexpr std::int64_t kExitOfThread = 60;  // The number of the system call exit.
+constexpr std::int64_t kExitOfThread = 60;   // The number of the system call exit.
+constexpr std::int64_t kStartOfThread = 56;  // The number of clone.
 constexpr int kStopsWithoutTime = 4096;
 
 /// Returns true if the program still runs long after the caller has asked to stop. A busy program
@@ -41,10 +44,11 @@ public:
     void run();
 
 private:
-    void spend_time();
+    void spend_time(std::int64_t call);
     void on_call();
     void on_child(Stop stop);
     void on_exec();
+    void become_copy();
     int on_signal();
     void on_sleep();
     void on_busy();
@@ -61,7 +65,7 @@ private:
 };
 
 void ThreadLoop::run() {
-    spend_time();
+    spend_time(kStartOfThread);
     for (int signal = 0; tracee_.id() != 0;) {
         if (is_too_slow_to_stop(guest_)) {
             guest_.supervisor.is_repeatable = false;
@@ -70,7 +74,7 @@ void ThreadLoop::run() {
         }
         // Time must also pass for a thread that only takes signals or creates threads.
         if (++stops_since_call_ % kStopsWithoutTime == 0) on_busy();
-        if (thread_.process.runs_program) update_clock_page(tracee_, fiber_);
+        if (thread_.process.runs_program) update_clock_page(tracee_, fiber_, guest_.uptime);
         if (const int error = tracee_.take_error()) return on_failed_access(error);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
             case Stop::kCall: on_call(); break;
@@ -91,14 +95,14 @@ void ThreadLoop::run() {
     }
 }
 
-void ThreadLoop::spend_time() {
+void ThreadLoop::spend_time(std::int64_t call) {
     const SupervisorOptions& options = guest_.supervisor.options;
     const sim::Duration now = fiber_.now().since_origin();
     if (now - std::exchange(guest_.called_at, now) > options.call_cost * 2)
         guest_.calls_in_a_row = 0;
     if (++guest_.calls_in_a_row <= options.free_calls) return;
     const sim::Duration half = options.call_cost / 2;
-    fiber_.sleep(guest_.costs.between(half, half * 3));
+    fiber_.sleep(thread_.costs_of(call).between(half, half * 3));
 }
 
 void ThreadLoop::on_call() {
@@ -106,7 +110,7 @@ void ThreadLoop::on_call() {
     const CallRow row = row_of_call(call.number());
     stops_since_call_ = 0;
     busy_step_ = sim::Duration::milliseconds(1);
-    spend_time();
+    spend_time(call.number());
     // Nothing else runs between the end of the handler and the real call. So if the handler has
     // found that the call will not block, that is still true.
     const CallResult response = row.handler(call);
@@ -147,9 +151,25 @@ void ThreadLoop::on_exec() {
                each.first != process.alarm;
     });
     const auto installed = install_clock_page(tracee_, guest_.entropy);
-    if (installed) return;
-    if (installed.error() == ESRCH) return on_exit();
-    on_failed_access(installed.error());
+    if (!installed)
+        return installed.error() == ESRCH ? on_exit() : on_failed_access(installed.error());
+    // The program of an image has already looked at the processor. Hiding it would make each stop
+    // slower, because the kernel must then change a register of the processor.
+    if (guest_.sandbox.image.empty() || guest_.processes.size() > 2) return trap_cpuid(tracee_);
+    become_copy();
+}
+
+void ThreadLoop::become_copy() {
+    const auto threads = restore_image(guest_, tracee_);
+    if (!threads) {
+        guest_.error = threads.error();
+        return end_process(guest_, guest_.processes.front());
+    }
+    for (const RestoredThread& each : *threads) {
+        if (each.id != tracee_.id()) start_thread(guest_, fibers_, thread_.process, each.id);
+        Thread& started = thread_.process.threads.back();
+        started.label = started.number + each.name;
+    }
 }
 
 /// Lets more time pass at each call, so that a session can end although the thread never waits.
@@ -175,11 +195,13 @@ void ThreadLoop::on_failed_access(int error) {
 
 /// Returns the signal to deliver, or 0.
 int ThreadLoop::on_signal() {
-    if (emulate_time_stamp_counter(tracee_, fiber_)) {
-        // A loop that watches the counter must see it advance.
-        fiber_.sleep(sim::Duration::microseconds(1));
-        return 0;
-    }
+    const Emulated emulated = emulate_instruction(
+        tracee_, guest_.sandbox.processor, read_clock(fiber_, CLOCK_MONOTONIC, guest_.uptime));
+    // A loop that watches the counter must see it advance.
+    if (emulated == Emulated::kTimeStampCounter) fiber_.sleep(sim::Duration::microseconds(1));
+    // Only some machines stop at cpuid, so such a stop must leave no trace.
+    if (emulated == Emulated::kCpuid) --stops_since_call_;
+    if (emulated != Emulated::kNothing) return 0;
     // The signal may come from a jump to a bad address, whose instruction could not be read.
     if (const int error = tracee_.take_error(); error != 0 && error != EFAULT)
         on_failed_access(error);
@@ -194,7 +216,7 @@ void ThreadLoop::on_sleep() {
     guest_.report(fmt::format("waited in the system call {}, which is not supported",
                               row_of_call(call.number()).name));
     call.set_result(-ENOSYS);
-    spend_time();
+    spend_time(call.number());
 }
 
 void ThreadLoop::on_exit() {
@@ -221,7 +243,8 @@ void start_thread(Guest& guest, sim::TaskGroup& fibers, GuestProcess& process, p
         // Patience only serves to keep a run repeatable.
         return used > (all.is_repeatable ? patience : sim::Duration::zero());
     };
-    process.threads.emplace_back(Tracee(id, is_too_long), process, number);
+    process.threads.emplace_back(Tracee(id, is_too_long), process, number,
+                                 guest.costs.split(number));
     fibers.spawn([&guest, &fibers, &thread = process.threads.back()](sim::Fiber& fiber) {
         ThreadLoop(fiber, guest, fibers, thread).run();
     });

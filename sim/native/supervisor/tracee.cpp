@@ -25,20 +25,29 @@ int watchdog_signal() {
     return SIGRTMIN + 3;
 }
 
-void mask_watchdog(int how) {
-    sigset_t only;
-    sigemptyset(&only);
-    sigaddset(&only, watchdog_signal());
-    sigprocmask(how, &only, nullptr);
+// The signal must interrupt only waitpid(), but blocking it around each call would cost a tenth of
+// a stop. So it normally restarts system calls, and its handler turns that off during a wait.
+volatile std::sig_atomic_t is_awaiting_stop = 0;
+volatile std::sig_atomic_t is_watchdog_armed = 0;
+
+void arm_watchdog(bool is_armed) {
+    struct sigaction action{};
+    action.sa_handler = [](int) {
+        if (is_awaiting_stop != 0 && is_watchdog_armed == 0) arm_watchdog(true);
+    };
+    action.sa_flags = is_armed ? 0 : SA_RESTART;
+    is_watchdog_armed = is_armed ? 1 : 0;
+    sigaction(watchdog_signal(), &action, nullptr);
 }
 
 }  // namespace
 
 Watchdog::Watchdog() {
-    mask_watchdog(SIG_BLOCK);
-    struct sigaction interrupt{};
-    interrupt.sa_handler = [](int) {};
-    sigaction(watchdog_signal(), &interrupt, nullptr);
+    arm_watchdog(false);
+    sigset_t only;
+    sigemptyset(&only);
+    sigaddset(&only, watchdog_signal());
+    sigprocmask(SIG_UNBLOCK, &only, nullptr);
     sigevent event{};
     event.sigev_notify = SIGEV_THREAD_ID;
     event.sigev_signo = watchdog_signal();
@@ -50,7 +59,6 @@ Watchdog::Watchdog() {
 
 Watchdog::~Watchdog() {
     timer_delete(timer_);
-    mask_watchdog(SIG_UNBLOCK);
 }
 
 bool Tracee::check(long result) const {
@@ -75,10 +83,11 @@ Stop Tracee::await_stop() {
     const pid_t awaited = std::exchange(expects_exec_, false) ? -1 : id_;
     while (id_ != 0) {
         int status = 0;
-        mask_watchdog(SIG_UNBLOCK);
+        is_awaiting_stop = 1;
         const pid_t stopped = waitpid(awaited, &status, __WALL | __WNOTHREAD);
         const int error = errno;
-        mask_watchdog(SIG_BLOCK);
+        is_awaiting_stop = 0;
+        if (is_watchdog_armed != 0) arm_watchdog(false);
         if (stopped == id_) return stop_of(status);
         if (stopped > 0) {
             check(ptrace(PTRACE_CONT, stopped, nullptr, nullptr));
@@ -140,6 +149,21 @@ Registers Tracee::registers() const {
 void Tracee::set_registers(const Registers& registers) const {
     iovec all{const_cast<Registers*>(&registers), sizeof registers};
     check(ptrace(PTRACE_SETREGSET, id_, long{NT_PRSTATUS}, &all));
+}
+
+ThreadState Tracee::state() const {
+    ThreadState state{.registers = registers(), .floats = {}, .blocked_signals = 0};
+    iovec floats{state.floats.data(), state.floats.size()};
+    check(ptrace(PTRACE_GETREGSET, id_, long{NT_PRFPREG}, &floats));
+    check(ptrace(PTRACE_GETSIGMASK, id_, sizeof state.blocked_signals, &state.blocked_signals));
+    return state;
+}
+
+void Tracee::set_state(const ThreadState& state) const {
+    set_registers(state.registers);
+    iovec floats{const_cast<char*>(state.floats.data()), state.floats.size()};
+    check(ptrace(PTRACE_SETREGSET, id_, long{NT_PRFPREG}, &floats));
+    check(ptrace(PTRACE_SETSIGMASK, id_, sizeof state.blocked_signals, &state.blocked_signals));
 }
 
 void Tracee::copy_from(std::int64_t address, void* to, std::size_t size) const {

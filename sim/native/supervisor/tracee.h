@@ -2,6 +2,7 @@
 
 #include <sys/types.h>
 
+#include <array>
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
@@ -22,6 +23,19 @@ struct Registers {
         rip, cs, eflags, rsp, ss, fs_base, gs_base, ds, es, fs, gs;
 };
 
+/// The registers with the arguments of a system call.
+inline constexpr std::array kArgumentRegisters{&Registers::rdi, &Registers::rsi, &Registers::rdx,
+                                               &Registers::r10, &Registers::r8,  &Registers::r9};
+
+/// The part of a thread that the kernel keeps in the processor.
+/// Departs: The upper halves of the vector registers are left out. They do not survive a function
+/// call, and so not the C library's wrapper of a system call.
+struct ThreadState {
+    Registers registers;
+    std::array<char, 512> floats;  // In the format of the instruction fxsave.
+    std::uint64_t blocked_signals;
+};
+
 /// The reason why a thread has stopped.
 enum class Stop : std::uint8_t {
     kCall,    // It is about to make a system call that the filter traps.
@@ -37,7 +51,8 @@ enum class Stop : std::uint8_t {
 };
 
 /// Lets Tracee notice a thread that does not stop. While this object exists, a timer sends a signal
-/// to the calling thread. The signal is blocked except while Tracee waits.
+/// to the calling thread. Calls that the kernel never restarts, such as poll(), can then fail with
+/// EINTR. Only one such object may exist at a time.
 class Watchdog {
 public:
     Watchdog();
@@ -86,6 +101,8 @@ public:
 
     Registers registers() const;
     void set_registers(const Registers& registers) const;
+    ThreadState state() const;
+    void set_state(const ThreadState& state) const;
 
     /// These functions access the thread's memory. Bytes that cannot be read are zero. A null
     /// address, and a read that only ends outside the memory, are no failures.

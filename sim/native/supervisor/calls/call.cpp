@@ -5,7 +5,6 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <deque>
@@ -19,9 +18,6 @@ namespace assize::supervisor {
 
 namespace {
 
-constexpr std::array kArgumentRegisters{&Registers::rdi, &Registers::rsi, &Registers::rdx,
-                                        &Registers::r10, &Registers::r8,  &Registers::r9};
-
 /// A thread that polls in a loop sleeps longer after each call, up to this time. Otherwise, an idle
 /// second would cost tens of thousands of calls.
 constexpr sim::Duration kLongestNap = sim::Duration::microseconds(500);
@@ -33,8 +29,9 @@ std::uint64_t signals_in(const std::string& status, std::string_view field) {
 const std::map<std::int64_t, CallRow>& call_table() {
     static const auto kTable = [] {
         std::map<std::int64_t, CallRow> table;
-        for (const auto rows : {waiting_calls, process_calls, machine_calls, socket_calls,
-                                file_calls, transfer_calls, timer_calls, signal_calls}) {
+        for (const auto rows :
+             {waiting_calls, process_calls, machine_calls, memory_calls, socket_calls, file_calls,
+              transfer_calls, timer_calls, signal_calls}) {
             for (const CallRow& row : rows()) table.emplace(row.number, row);
         }
         return table;

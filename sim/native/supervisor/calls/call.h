@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/native/supervisor/clock_page.h"
 #include "sim/native/supervisor/guest.h"
 
 namespace assize::supervisor {
@@ -32,6 +33,8 @@ public:
     int as_int(std::size_t index) const { return static_cast<int>((*this)[index]); }
     /// Returns a duplicate of one of the thread's descriptors, or -1 if that is not open.
     os::OwnedDescriptor duplicate(std::int64_t descriptor) const;
+    /// Returns the program's reading of a POSIX clock.
+    sim::Duration clock(int id) const { return read_clock(fiber, id, guest.uptime); }
 
     struct Change {
         std::size_t index;
@@ -84,6 +87,7 @@ struct CallRow {
 std::vector<CallRow> waiting_calls();
 std::vector<CallRow> process_calls();
 std::vector<CallRow> machine_calls();
+std::vector<CallRow> memory_calls();
 std::vector<CallRow> socket_calls();
 std::vector<CallRow> file_calls();
 std::vector<CallRow> transfer_calls();

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <sys/statfs.h>
 
-#include <sys/mman.h>
 #include <algorithm>
 #include <cerrno>
 #include <cstdlib>
@@ -170,21 +169,6 @@ CallResult sync_mapping(Call& call) {
     return 0;
 }
 
-/// Chooses the address of a mapped file. The kernel's choice would depend on the file system, since
-/// only some align large files for huge pages. See also SupervisorOptions::separates_stacks.
-CallResult map_file(Call& call) {
-    constexpr std::int64_t kFirstAddress = 0x5000'0000'0000, kHugePage = 2 << 20;
-    constexpr std::int64_t kFirstStack = 0x6000'0000'0000;
-    const bool is_stack =
-        (call[3] & MAP_STACK) != 0 && call.guest.supervisor.options.separates_stacks;
-    const bool is_large_file = (call[3] & MAP_ANONYMOUS) == 0 && call[1] >= kHugePage;
-    if (call[0] != 0 || (!is_stack && !is_large_file)) return kExecute;
-    std::int64_t& used = is_stack ? call.guest.bytes_of_stacks : call.guest.bytes_mapped;
-    const std::int64_t address = (is_stack ? kFirstStack : kFirstAddress) + used;
-    used += (call[1] / kHugePage + 1) * kHugePage;
-    return call.execute({{0, address}});
-}
-
 CallResult describe_file_system(Call& call) {
     if (!path_in(call, 0)) return kExecute;
     const sim::Disk& disk = call.fiber.host().disk();
@@ -242,7 +226,6 @@ std::vector<CallRow> file_calls() {
         {77, "ftruncate", truncate_file},
         {74, "fsync", sync_file},
         {75, "fdatasync", sync_file},
-        {9, "mmap", map_file},
         {26, "msync", sync_mapping},
         {137, "statfs", describe_file_system},
         {217, "getdents64", list_folder},

@@ -15,7 +15,7 @@ namespace assize::supervisor {
 namespace {
 
 timeval read_timeval(const Call& call, int clock) {
-    const timespec time = to_timespec(read_clock(call.fiber, clock));
+    const timespec time = to_timespec(call.clock(clock));
     return {time.tv_sec, time.tv_nsec / 1000};
 }
 
@@ -28,7 +28,7 @@ CallResult give(Call& call, std::size_t argument, const Value& value, std::int64
 // A program gets here only if it does not use the vDSO, or if it keeps reading the clock in a loop.
 CallResult give_clock(Call& call) {
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
-    return give(call, 1, to_timespec(read_clock(call.fiber, call.as_int(0))));
+    return give(call, 1, to_timespec(call.clock(call.as_int(0))));
 }
 
 CallResult give_seconds(Call& call) {
@@ -44,7 +44,7 @@ CallResult give_usage(Call& call) {
 
 CallResult give_ticks(Call& call) {
     const auto ticks = [&](int clock) {
-        return read_clock(call.fiber, clock) / sim::Duration::milliseconds(10);
+        return call.clock(clock) / sim::Duration::milliseconds(10);
     };
     return give(call, 0, tms{ticks(CLOCK_PROCESS_CPUTIME_ID), 0, 0, 0}, ticks(CLOCK_MONOTONIC));
 }

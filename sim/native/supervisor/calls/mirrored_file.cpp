@@ -22,7 +22,7 @@ OpenFile::OpenFile(const Call& call, std::int64_t descriptor) : copy(call.duplic
 }
 
 void OpenFile::touch(const Call& call) const {
-    const timespec now = to_timespec(read_clock(call.fiber, CLOCK_REALTIME));
+    const timespec now = to_timespec(call.clock(CLOCK_REALTIME));
     futimens(copy.get(), std::array{now, now}.data());
 }
 

@@ -118,7 +118,7 @@ CallResult bind_to_file(Call& call) {
     const os::OwnedDescriptor socket = call.duplicate(call[0]);
     if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
     std::uint16_t port = ntohs(address.sin_port);
-    const bool is_moved = port != 0 && port == call.guest.moved_port;
+    const bool is_moved = port != 0 && port == call.guest.sandbox.moved_port;
     const std::string file =
         file_of(call, is_moved ? in_addr{inet_addr(kMovedAddress)} : address.sin_addr);
     while (port == 0 || (address.sin_port == 0 && os::is_listened_on(file, port)))

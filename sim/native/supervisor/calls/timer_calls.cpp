@@ -51,8 +51,7 @@ CallResult set_timer(Call& call, GuestTimer* timer, std::size_t argument, std::i
     if (!timer || !value || !interval) return -EINVAL;
     call.memory.write(call[argument + 1], setting_of(call, *timer, unit));
     const bool is_absolute = (flags & TIMER_ABSTIME) != 0;
-    timer->due =
-        call.fiber.now() + (is_absolute ? *value - read_clock(call.fiber, timer->clock) : *value);
+    timer->due = call.fiber.now() + (is_absolute ? *value - call.clock(timer->clock) : *value);
     if (*value == sim::Duration::zero()) timer->due.reset();
     timer->interval = *interval;
     if (timer->descriptor) set_tag(call.duplicate(call[0]), timer->descriptor->tag);

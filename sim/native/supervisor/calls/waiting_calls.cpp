@@ -27,7 +27,7 @@ sim::Deadline deadline_at(const Call& call, std::int64_t address,
     if (time.tv_sec >= kSecondsOfNever) return sim::Deadline::never();
     const auto given =
         sim::Duration::seconds(time.tv_sec) + sim::Duration::nanoseconds(time.tv_nsec * unit);
-    return call.fiber.after(clock ? given - read_clock(call.fiber, *clock) : given);
+    return call.fiber.after(clock ? given - call.clock(*clock) : given);
 }
 
 sim::Deadline deadline_in_ms(const Call& call, std::size_t argument) {
@@ -84,7 +84,8 @@ CallResult wake_futex(Call& call, int most) {
     if (woken == 0 && (call[1] & FUTEX_PRIVATE_FLAG) == 0) {
         for (GuestProcess& process : call.guest.processes) wake_changed_futexes(process);
     }
-    if (woken > 0) let_waiters_run(call);
+    if (woken == 0) return kExecute;  // The kernel has no waiter either, and its answer is cheaper.
+    let_waiters_run(call);
     return woken;
 }
 

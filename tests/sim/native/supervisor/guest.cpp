@@ -1,5 +1,12 @@
 // The C++ programs that supervisor_test.cpp runs. The first argument chooses one.
 
+#include <fcntl.h>
+#include <unistd.h>
+
+#ifdef __x86_64__
+#include <cpuid.h>
+#endif
+
 #include <atomic>
 #include <chrono>
 #include <csignal>
@@ -43,6 +50,51 @@ void spin() {
     while (!is_done) continue;
 }
 
+void print_processor() {
+#ifdef __x86_64__
+    unsigned model = 0, ignored = 0, features = 0;
+    __cpuid(1, model, ignored, features, ignored);
+    std::printf("model %x, AVX %u, RDRAND %u\n", model, features >> 28 & 1, features >> 30 & 1);
+#endif
+}
+
+/// Builds up state of every kind that an image has, and uses it once the file /srv/copy exists.
+void wait_for_copy() {
+    static volatile std::sig_atomic_t is_terminated = 0;
+    std::signal(SIGTERM, [](int) { is_terminated = 1; });
+    const std::vector<int> large(1 << 20, 7);
+    const int file = open("/srv/tests/guest.cpp", O_RDONLY);
+    lseek(file, 3, SEEK_SET);
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::jthread waiter([&] {
+        const pid_t id = gettid();
+        const std::lock_guard own(mutex);
+        std::printf("the thread has %s id\n", id == gettid() ? "its" : "another");
+    });
+    auto before = std::chrono::steady_clock::now();
+    for (; access("/srv/copy", F_OK) != 0; std::this_thread::sleep_for(1ms))
+        before = std::chrono::steady_clock::now();
+    lock.unlock();
+    waiter.join();
+    char word[4] = {};
+    std::printf("%zd bytes: ", read(file, word, 3));
+    std::printf("%s, %d, %s\n", word, large.back(),
+                std::chrono::steady_clock::now() >= before ? "later" : "earlier");
+    race();
+    while (is_terminated == 0) std::this_thread::sleep_for(1ms);
+}
+
+/// Prints the times at which some calls end, relative to the first of them.
+void print_costs(bool opens_more) {
+    if (opens_more) close(open("/dev/null", O_RDONLY));
+    const auto start = std::chrono::steady_clock::now();
+    for (int i = 0; i < 5; ++i) {
+        std::printf("%ld ", static_cast<long>((std::chrono::steady_clock::now() - start).count()));
+        std::fflush(stdout);
+    }
+}
+
 }  // namespace
 
 int main(int, char** arguments) {
@@ -50,6 +102,9 @@ int main(int, char** arguments) {
     if (name == "race") race();
     if (name == "watch_clock") watch_clock();
     if (name == "spin") spin();
+    if (name == "processor") print_processor();
+    if (name == "wait_for_copy") wait_for_copy();
+    if (name == "costs" || name == "costs_after_open") print_costs(name != "costs");
     if (name == "abort") std::jthread(std::abort).join();
     if (name == "takes_signals") {
         std::signal(SIGILL, [](int) {});

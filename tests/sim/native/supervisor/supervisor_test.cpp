@@ -14,6 +14,7 @@
 #include "sim/native/supervisor/calls/call.h"
 #include "sim/native/supervisor/disk_copy.h"
 #include "sim/native/supervisor/linux_calls.h"
+#include "sim/native/supervisor/processor.h"
 #include "sim/simulation.h"
 #include "tests/source_path.h"
 
@@ -56,22 +57,26 @@ public:
         std::filesystem::path file;
         sim::Process* process = nullptr;
         std::optional<int> status = std::nullopt;
+        std::string error = {};
 
         std::string output() const { return os::read_whole_file(file).value_or(""); }
     };
     Started& start(const Argv& command) {
         const std::string name = "guest-" + std::to_string(started_.size() + 1);
-        const Sandbox sandbox{.command = command,
-                              .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C"},
-                              .mounts = {{"tests", source_path("tests/sim/native/supervisor")},
-                                         {"guest", guest},
-                                         {"disk", *folder / "disk"}},
-                              .working_folder = "/srv/disk",
-                              .output = *folder / name};
+        Sandbox sandbox{.command = command,
+                        .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C"},
+                        .mounts = {{"tests", source_path("tests/sim/native/supervisor")},
+                                   {"guest", guest},
+                                   {"disk", *folder / "disk"}},
+                        .working_folder = "/srv/disk",
+                        .output = *folder / name};
+        if (change) change(sandbox);
         started_.push_back({Program(supervisor, sandbox, "/srv/disk"), sandbox.output});
         Started& started = started_.back();
         started.process = &host.start(name, [&started](sim::Fiber& fiber) {
-            started.status = started.program.run(fiber).value();
+            const auto status = started.program.run(fiber);
+            if (status) started.status = *status;
+            if (!status) started.error = status.error();
         });
         return started;
     }
@@ -86,6 +91,7 @@ public:
 
     os::PrivateFolder folder = *os::make_private_folder();
     std::filesystem::path guest = kGuestProgram;
+    std::function<void(Sandbox&)> change;  // Applies to each later start.
     sim::Simulation simulation;
     sim::Host& host = simulation.add_host(
         {.name = "host", .disk = {.nothing_unsynced_survives = sim::Chance::always()}});
@@ -301,6 +307,88 @@ TEST_F(Supervised, unsupported_calls_are_reported_by_name) {
     EXPECT_THAT(machine.supervisor.unsupported,
                 ElementsAre("guest-1 made the system call adjtimex, which is not supported",
                             "guest-1 waited in the system call openat, which is not supported"));
+}
+
+TEST_F(Supervised, an_additional_call_does_not_change_the_costs_of_other_calls) {
+    const std::string costs = Computer().output_of(cpp("costs"));
+    EXPECT_EQ(Computer().output_of(cpp("costs_after_open")), costs);
+    EXPECT_NE(Computer(2).output_of(cpp("costs")), costs);
+}
+
+TEST_F(Supervised, a_program_sees_no_rdrand_and_can_see_a_fixed_processor) {
+    if (!can_hide_processor()) GTEST_SKIP() << "this machine cannot trap cpuid";
+    Computer machine;
+    EXPECT_THAT(machine.output_of(cpp("processor")), testing::EndsWith("RDRAND 0\n"));
+    machine.change = [](Sandbox& sandbox) { sandbox.processor = Processor::kFixed; };
+    EXPECT_EQ(machine.output_of(cpp("processor")), "model 206c2, AVX 0, RDRAND 0\n");
+}
+
+TEST_F(Supervised, a_program_with_its_own_root_sees_none_of_the_machines_files) {
+    Computer machine;
+    for (const char* each : {"dev", "proc", "srv"})
+        std::filesystem::create_directories(*machine.folder / "root" / each);
+    machine.change = [&](Sandbox& sandbox) { sandbox.root = *machine.folder / "root"; };
+    const Computer::Started& started = machine.start({"/bin/true"});
+    machine.run_for(1_s);
+    EXPECT_EQ(started.output(), "cannot start /bin/true: No such file or directory\n");
+}
+
+class Copied : public Supervised {
+protected:
+    /// Saves a program after ten seconds, in which its clock has advanced beyond that of a copy.
+    void save_image() {
+        Computer machine;
+        Computer::Started& started = machine.start(cpp("wait_for_copy"));
+        machine.run_for(10_s);
+        machine.host.start("saver", [&](sim::Fiber& fiber) {
+            EXPECT_TRUE(started.program.save_and_kill(fiber, image_));
+        });
+        machine.run_for(1_s);
+        EXPECT_THAT(machine.supervisor.running, IsEmpty());
+    }
+    Computer::Started& start_copy(Computer& machine) {
+        machine.change = [this](Sandbox& sandbox) {
+            sandbox.image = image_;
+            sandbox.texts["copy"] = "";
+        };
+        return machine.start(cpp("wait_for_copy"));
+    }
+    /// Returns the output of two copies that run side by side, and the hash of their calls.
+    std::pair<std::string, std::uint64_t> run_copies(std::uint64_t seed) {
+        Computer machine(seed);
+        const std::array copies{&start_copy(machine), &start_copy(machine)};
+        machine.run_for(1_s);
+        for (Computer::Started* each : copies) each->program.terminate();
+        machine.run_for(1_s);
+        for (const Computer::Started* each : copies) {
+            EXPECT_EQ(each->status, 0) << each->error;
+            EXPECT_THAT(each->output(),
+                        testing::StartsWith("the thread has its id\n3 bytes: The, 7, later\n"));
+        }
+        EXPECT_THAT(machine.supervisor.unsupported, IsEmpty());
+        return {copies[0]->output() + copies[1]->output(), machine.supervisor.calls.hash()};
+    }
+
+    os::PrivateFolder folder_ = *os::make_private_folder();
+    std::filesystem::path image_ = *folder_ / "image";
+};
+
+TEST_F(Copied, a_copy_has_the_memory_the_threads_the_files_and_the_handlers_of_its_image) {
+    save_image();
+    const auto first = run_copies(1);
+    EXPECT_NE(run_copies(2), first);
+    save_image();
+    EXPECT_EQ(run_copies(1), first);
+}
+
+TEST_F(Copied, a_damaged_image_is_an_error) {
+    save_image();
+    std::filesystem::resize_file(image_, std::filesystem::file_size(image_) - 1);
+    Computer machine;
+    const Computer::Started& copy = start_copy(machine);
+    machine.run_for(1_s);
+    EXPECT_THAT(copy.error, testing::EndsWith("image: it is damaged"));
+    EXPECT_THAT(machine.supervisor.running, IsEmpty());
 }
 
 TEST(LinuxCalls, a_handler_has_the_name_of_its_number_and_is_not_bypassed_by_the_filter) {

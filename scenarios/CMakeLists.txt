@@ -9,6 +9,8 @@ embed_text(kafka/clients/Driver.java)
 embed_text(kafka/clients/ShareCalls.java)
 embed_text(kafka/nodes/RemoteStore.java)
 embed_text(kafka/nodes/pom.xml)
+embed_text(kafka/warm/WarmJvm.java)
+embed_text(kafka/warm/WarmUp.java)
 embed_text(search/confirm/guarantees.tsv)
 embed_text(cli/info/init.toml)
 embed_text(cli/info/init_app.toml)
@@ -40,6 +42,20 @@ assize_precompile(
   assize_scenarios fstream nlohmann/json.hpp checkers/core/run_config.h model/cluster.h
   model/events.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
   scenarios/run/run_folder.h)
+
+# The cache keeps what supervised JVMs have written for each state of this code (docs/adr/0033).
+assize_files(supervisor .cpp ../sim/native/supervisor kafka/nodes kafka/warm
+             kafka/clients/driver_jar.cpp)
+assize_files(drivers .java kafka/clients kafka/warm)
+list(APPEND supervisor ${drivers})
+set(sum "${PROJECT_BINARY_DIR}/generated/scenarios/kafka/nodes/sum_of_supervisor.inc")
+add_custom_command(
+  OUTPUT "${sum}"
+  COMMAND "${CMAKE_COMMAND}" "-DFILES=${supervisor}" "-DOUTPUT=${sum}" -P
+          "${PROJECT_SOURCE_DIR}/cmake/sum_of_files.cmake"
+  DEPENDS ${supervisor}
+  VERBATIM)
+target_sources(assize_scenarios PRIVATE "${sum}")
 
 # `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).
 assize_unit(assize_scenarios batch NOT_FOR_RUN search/batch kafka testing plan/format/fault_json.cpp

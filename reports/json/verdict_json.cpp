@@ -329,6 +329,7 @@ static void members(JsonMembers& json, RealTarget& target) {
     json.optional("java_clients", target.clients, !target.clients.empty());
     json.required("java", target.java);
     json.optional("jars_sha256", target.jars_sha256, !target.jars_sha256.empty());
+    json.optional("warm_jvms", target.has_warm_jvms);
     json.required("replayable", target.is_replayable);
     json.required("nodes_cpu_ns", target.nodes_cpu_ns);
     json.required("assize_cpu_ns", target.assize_cpu_ns);
@@ -356,6 +357,7 @@ static void members(JsonMembers& json, RunSummary& run) {
         std::string clock = run.target->has_virtual_time ? "virtual" : "real";
         json.optional("clock", clock);
         run.target->has_virtual_time = clock == "virtual";
+        json.optional("environment", run.target->environment, !run.target->environment.empty());
     }
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);

@@ -39,6 +39,10 @@ struct RealTarget {
     bool is_replayable = false;
     /// The checksum of the jars of each release in the run, by a name such as "kafka:4.4.0".
     std::map<std::string, std::string> jars_sha256 = {};
+    bool has_warm_jvms = false;  // True if the JVMs were copies of a warm one.
+    /// The fingerprint of everything outside the plan that a run in virtual time depends on, by the
+    /// name of the input. See docs/virtual-time.md.
+    std::map<std::string, std::string> environment = {};
 };
 
 /// A fault of the plan that did not start, did not finish, or hit nothing.

@@ -6,6 +6,7 @@
 
 #include "model/wire/messages/create_partitions.h"
 #include "model/wire/messages/describe_topic_partitions.h"
+#include "model/wire/messages/list_offsets.h"
 #include "model/wire/messages/list_partition_reassignments.h"
 #include "sim/scope_exit.h"
 
@@ -61,12 +62,43 @@ bool PolledView::ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::st
             }
         }
     }
+    if (asks_for_ends_ && !ask_for_ends(fiber, socket, response)) return false;
     const model::BrokerId named(response.metadata.controller_id);
     const bool has_changed = brokers_[node].metadata != response.metadata;
     if (has_changed && find_node(named)) named_last_ = named;
     brokers_[node] = std::move(response);
     has_news_ = true;
     return follows_kraft_ || named != id_of(node) || ask_for_moves(fiber, socket, node);
+}
+
+bool PolledView::ask_for_ends(sim::Fiber& fiber, RealSocket& socket, BrokerResponse& response) {
+    // Any replica tells a debugging tool its log end offset, but only the leader tells a consumer
+    // the high watermark.
+    constexpr std::int32_t kDebuggingTool = -2, kConsumer = -1;
+    constexpr std::int64_t kLatestOffset = -1;
+    model::wire::ListOffsetsRequest request;
+    for (const auto& topic : response.metadata.topics) {
+        request.topics.push_back({topic.name.value_or("")});
+        for (const auto& each : topic.partitions)
+            request.topics.back().partitions.push_back(
+                {.partition_index = each.partition_index, .timestamp = kLatestOffset});
+    }
+    ByPartition<std::int64_t> ends;
+    for (const std::int32_t asker : {kDebuggingTool, kConsumer}) {
+        request.replica_id = asker;
+        const auto listed = socket.call(fiber, request, 5);
+        if (!listed) return false;
+        for (const auto& topic : listed->topics) {
+            for (const auto& each : topic.partitions) {
+                const model::TopicPartition partition{topic.name, each.partition_index};
+                if (each.offset < 0) continue;
+                if (asker == kDebuggingTool) ends[partition] = each.offset;
+                if (asker == kConsumer && sim::optional_at(ends, partition) == each.offset)
+                    response.replicated.insert(partition);
+            }
+        }
+    }
+    return true;
 }
 
 bool PolledView::ask_controller(sim::Fiber& fiber, RealSocket& socket, const std::string& node) {
@@ -151,6 +183,15 @@ void PolledView::forget(const std::string& node, Service service) {
     if (service == Service::kController) quorum_leaders_.erase(node);
     zookeeper_leaders_.erase(node);
     has_news_ = true;
+}
+
+bool PolledView::is_replicated(const model::TopicPartition& partition) {
+    asks_for_ends_ = true;
+    const model::metadata::TopicImage* topic = image_.topics.find(partition.topic);
+    const auto* state = topic ? topic->partition(partition.partition) : nullptr;
+    const model::NodeConfig* leader = state ? find_node(state->leader) : nullptr;
+    const BrokerResponse* response = leader ? sim::lookup(brokers_, leader->name()) : nullptr;
+    return response && response->replicated.contains(partition);
 }
 
 // --- Roles.

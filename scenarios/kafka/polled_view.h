@@ -56,6 +56,8 @@ public:
     bool is_serving(std::string_view broker) const;
     /// Returns true if every broker is serving and knows all other brokers.
     bool are_all_serving() const;
+    /// See ClusterUnderTest::is_replicated().
+    bool is_replicated(const model::TopicPartition& partition);
 
 private:
     using Quorum = model::wire::DescribeQuorumResponse::Topic::Partition;
@@ -67,6 +69,9 @@ private:
     struct BrokerResponse {
         model::wire::MetadataResponse metadata;
         ByPartition<model::metadata::BrokerIds> elr = {};
+        /// The partitions that the broker leads, and whose records are all below the high
+        /// watermark.
+        std::set<model::TopicPartition> replicated = {};
     };
     struct LeaderResponse {
         Quorum quorum;
@@ -80,6 +85,7 @@ private:
 
     // Each of these functions returns false if the connection cannot be used again.
     bool ask_broker(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
+    bool ask_for_ends(sim::Fiber& fiber, RealSocket& socket, BrokerResponse& response);
     bool ask_controller(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
     bool ask_for_moves(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
     bool ask_for_topics(sim::Fiber& fiber, RealSocket& socket, const std::string& node);
@@ -112,6 +118,7 @@ private:
     /// disconnected former controller keeps naming itself.
     std::optional<model::BrokerId> named_last_;
     ByPartition<Move> moves_;
+    bool asks_for_ends_ = false;
     std::int64_t committed_ = 0;  // The highest high watermark that a quorum leader has reported.
     bool has_lost_metadata_ =
         false;  // True once the log of a new leader has ended below that offset.

@@ -36,6 +36,15 @@ constexpr sim::Duration kLookAtJvmAfter = sim::Duration::milliseconds(20);
 /// With less idle time than this, the JVMs often have to wait for a processor.
 constexpr std::int64_t kMinIdlePercent = 10;
 
+/// The user of a session can add faults at any time.
+bool may_have_disk_faults(const Plan& plan) {
+    const auto is_served = [](const auto& node) { return served_listener_of(node).has_value(); };
+    return std::ranges::any_of(plan.cluster.nodes, is_served) ||
+           std::ranges::any_of(plan.faults, [](const FaultPlan& each) {
+               return std::holds_alternative<fault::Disk>(each.action);
+           });
+}
+
 /// The simulated hosts and processes that represent real nodes. Whatever happens to a simulated
 /// process, such as a crash or a pause, is also done to its JVM.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
@@ -89,6 +98,9 @@ public:
     bool has_offline_directory(std::string_view node) const override {
         return tails_.find(node)->second.has_offline_directory() &&
                broker_state(node) == model::BrokerState::kRunning;
+    }
+    bool is_replicated(const model::TopicPartition& partition) override {
+        return view_.is_replicated(partition);
     }
     std::vector<std::string> check_files(checkers::CheckerSet& checked,
                                          checkers::OutsideEvidence& outside) override;
@@ -233,6 +245,7 @@ void RealCluster::run_until(sim::Instant limit) {
     if (loop_.left_out() != left_out_at_last_line_) write_clock();
     for (const auto& each : tails_) emit_logged(each.first);
     if (view_.update() && is_warm_) events_.emit();
+    if (active_controller()) proxy_->on_first_controller();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
 
@@ -283,7 +296,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
                           *sim::find_by(config_.nodes, node.name, &model::NodeConfig::name));
         });
     }
-    const auto status = supervisor_ ? jvm.run(fiber, *supervisor_) : run_in_real_time(fiber, jvm);
+    const auto status = supervisor_ ? jvm.run(fiber, *supervisor_, may_have_disk_faults(plan_))
+                                    : run_in_real_time(fiber, jvm);
     emit_logged(node.name);
     if (status && shutting_down_.contains(node.name)) return;
     migration_.hold_back(fiber, node.name);

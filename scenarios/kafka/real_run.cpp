@@ -9,12 +9,16 @@
 #include "scenarios/kafka/clients/driver_jar.h"
 #include "scenarios/kafka/clients/java_clients.h"
 #include "scenarios/kafka/clients/share_groups.h"
+#include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/real_cluster.h"
 #include "scenarios/kafka/rejections.h"
+#include "scenarios/kafka/warm/warm_jvm.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/run_folder.h"
+#include "sim/native/os/machine_state.h"
 #include "sim/native/os/stopwatch.h"
+#include "sim/native/supervisor/processor.h"
 
 namespace assize::scenarios::real {
 
@@ -42,6 +46,45 @@ void lift_soft_limits() {
     }
 }
 
+bool is_unexplained(const checkers::PropertyVerdict& property) {
+    return property.has_violation() && property.guaranteed == checkers::Guaranteed::kYes &&
+           !property.caveat;
+}
+
+std::string first_release_of(const Plan& plan, const std::string& node) {
+    return sim::value_or(plan.kafka.releases, node,
+                         sim::value_or(plan.kafka.releases, "nodes", std::string()));
+}
+
+std::string choice_of_release(const Plan& plan, const std::string& name) {
+    return name.empty() ? *plan.on : "kafka:" + name;
+}
+
+/// Returns the releases of the nodes, by their names in the plan. The name of Plan::on is empty.
+sim::Result<std::map<std::string, Distribution>, std::string> releases_of_nodes(const Plan& plan) {
+    std::map<std::string, Distribution> releases;
+    if (!plan.on) return releases;
+    for (const std::string& node : format::names_of_nodes(plan.cluster))
+        releases[first_release_of(plan, node)] = {};
+    for (const FaultPlan& each : plan.faults) {
+        const auto* roll = std::get_if<fault::RollingRestart>(&each.action);
+        if (roll && roll->release) releases[*roll->release] = {};
+    }
+    for (auto& [name, found] : releases)
+        found = TRY(find_distribution(TRY(parse_kafka_choice(choice_of_release(plan, name))),
+                                      plan.cluster));
+    return releases;
+}
+
+sim::Result<void, std::string> warm_up_all(const Plan& plan, const Progress& progress) {
+    const auto releases = TRY(releases_of_nodes(plan));
+    for (const auto& [name, found] : releases) TRY(warm_jvm(found, {}, progress));
+    if (!plan.clients) return {};
+    const KafkaChoice choice = TRY(parse_kafka_choice(*plan.clients, true));
+    TRY(warm_jvm(TRY(find_distribution(choice, plan.cluster)), {}, progress));
+    return {};
+}
+
 /// Owns the real processes of one run, which must outlive its simulation.
 class RealRun {
 public:
@@ -52,6 +95,9 @@ public:
 
 private:
     sim::Result<void, std::string> prepare_nodes();
+    sim::Result<void, std::string> prepare_clients(const Distribution& jars);
+    sim::Result<supervisor::Sandbox, std::string> jvm_of_nodes(const Distribution& release) const;
+    void note_release(const std::string& choice, const Distribution& release);
     ClusterResult make_cluster(sim::Simulation& simulation);
     void add_findings(RunResult& result);
 
@@ -80,44 +126,63 @@ sim::Result<void, std::string> RealRun::prepare() {
     std::filesystem::path& folder = options_.nodes_folder;
     if (folder.empty()) folder = *(temporary_ = TRY(os::make_private_folder()));
     folder = std::filesystem::absolute(folder);
+    if (!options_.real_time) {
+        if (std::string note = TRY(choose_jvms(plan_)); !note.empty()) notes_.push_back(note);
+        target_.has_warm_jvms = plan_.kafka.jvms == Jvms::kWarm;
+    }
     if (plan_.clients) {
         const KafkaChoice choice = TRY(parse_kafka_choice(*plan_.clients, true));
         const Distribution jars = TRY(find_distribution(choice, plan_.cluster));
-        clients_.emplace(plan_, TRY(prepare_driver(jars, folder)), folder);
+        TRY(prepare_clients(jars));
         target_.clients = jars.version;
-        target_.jars_sha256[to_string(choice)] = jars.sha256;
-        target_.java = jars.java_version;
+        note_release(*plan_.clients, jars);
     }
     if (!plan_.on) return os::make_private_folder().map([&](const auto& made) { sockets_ = made; });
     TRY(prepare_nodes());
-    if (!plan_.share_consumers.empty() && !clients_)
-        clients_.emplace(plan_, TRY(prepare_driver(kafka_, folder)), folder);
+    if (!plan_.share_consumers.empty() && !clients_) TRY(prepare_clients(kafka_));
     if (!plan_.share_consumers.empty()) share_groups_.emplace(plan_, *clients_);
     sockets_ = nodes_->addresses().folder();
     target_.version = kafka_.version;
-    target_.java = kafka_.java_version;
     options_.sees_nodes = false;
     return {};
 }
 
+sim::Result<void, std::string> RealRun::prepare_clients(const Distribution& jars) {
+    const std::filesystem::path& folder = options_.nodes_folder;
+    TRY(write_logging_settings(folder));
+    clients_.emplace(
+        plan_, TRY(target_.has_warm_jvms ? warm_jvm(jars, folder) : prepare_driver(jars, folder)),
+        folder);
+    return {};
+}
+
+sim::Result<supervisor::Sandbox, std::string> RealRun::jvm_of_nodes(
+    const Distribution& release) const {
+    if (target_.has_warm_jvms) return warm_jvm(release, options_.nodes_folder);
+    return Nodes::cold_jvm(release, options_.nodes_folder, clock_);
+}
+
+void RealRun::note_release(const std::string& choice, const Distribution& release) {
+    target_.jars_sha256[choice] = release.sha256;
+    target_.java = release.java_version;
+    if (options_.real_time) return;
+    // A folder of jars may have another path on another machine.
+    target_.environment.insert(
+        {{fmt::format("{}_jars_{}", choice.starts_with("java:") ? "client" : "node",
+                      release.version),
+          release.sha256},
+         {"kernel", os::kernel_release()},
+         {"processor", supervisor::describe_visible_processor()}});
+    if (release.jdk) target_.environment.insert(release.jdk->sums.begin(), release.jdk->sums.end());
+}
+
 /// The oldest release with which a node starts formats the disks, and limits the clients' requests.
 sim::Result<void, std::string> RealRun::prepare_nodes() {
-    std::map<std::string, Distribution> releases;
-    const auto find = [&](const std::string& name) -> sim::Result<Distribution, std::string> {
-        if (releases.contains(name)) return releases.at(name);
-        const KafkaChoice choice =
-            TRY(parse_kafka_choice(name.empty() ? *plan_.on : "kafka:" + name));
-        const Distribution found = TRY(find_distribution(choice, plan_.cluster));
-        target_.jars_sha256[to_string(choice)] = found.sha256;
-        return releases[name] = found;
-    };
-    const auto release_of = [&](const std::string& node) {
-        return sim::value_or(plan_.kafka.releases, node,
-                             sim::value_or(plan_.kafka.releases, "nodes", std::string()));
-    };
+    const auto releases = TRY(releases_of_nodes(plan_));
+    for (const auto& [name, found] : releases) note_release(choice_of_release(plan_, name), found);
     const std::vector<std::string> names = format::names_of_nodes(plan_.cluster);
     for (const std::string& node : names) {
-        const Distribution own = TRY(find(release_of(node)));
+        const Distribution& own = releases.at(first_release_of(plan_, node));
         if (kafka_.version.empty() || strverscmp(own.version.c_str(), kafka_.version.c_str()) < 0)
             kafka_ = own;
     }
@@ -130,16 +195,14 @@ sim::Result<void, std::string> RealRun::prepare_nodes() {
     if (has_all_groups) plan_.cluster.features.emplace("streams.version", std::int16_t{1});
     if (has_all_groups || !plan_.share_consumers.empty())
         plan_.cluster.features.emplace("share.version", std::int16_t{1});
+    std::optional<supervisor::Sandbox> jvm;
+    if (!options_.real_time) jvm = TRY(jvm_of_nodes(kafka_));
     nodes_ =
-        TRY(Nodes::prepare(kafka_, plan_.cluster, options_.nodes_folder, {}, clock_, plan_.kafka));
+        TRY(Nodes::prepare(kafka_, plan_.cluster, options_.nodes_folder, {}, plan_.kafka, jvm));
     add_migration_controllers(plan_.kafka, plan_.cluster);
-    for (const FaultPlan& each : plan_.faults) {
-        const auto* roll = std::get_if<fault::RollingRestart>(&each.action);
-        if (roll && roll->release) TRY(find(*roll->release));
-    }
-    if (clock_ == supervisor::Clock::kReal) return {};
-    for (const auto& [name, distribution] : releases) nodes_->add_release(name, distribution);
-    for (const std::string& node : names) nodes_->set_release(node, release_of(node));
+    if (options_.real_time) return {};
+    for (const auto& [name, found] : releases) nodes_->add_release(name, TRY(jvm_of_nodes(found)));
+    for (const std::string& node : names) nodes_->set_release(node, first_release_of(plan_, node));
     return {};
 }
 
@@ -186,6 +249,11 @@ void RealRun::add_findings(RunResult& result) {
     if (clients_ && clients_->error())
         result.errors.insert(result.errors.begin(), {*clients_->error()});
     if (!supervisor_) return;
+    if (target_.has_warm_jvms && std::ranges::any_of(result.verdict.properties, is_unexplained)) {
+        result.notes.emplace_back(
+            "the JVMs were copies of a warm one. Before you report a bug of Kafka, repeat the "
+            "failure on cold JVMs, with --set kafka.jvms=cold and several seeds");
+    }
     std::ranges::copy(supervisor_->unsupported, std::back_inserter(result.notes));
     if (!supervisor_->calls.close())
         result.file_errors.push_back("cannot write " +
@@ -195,6 +263,21 @@ void RealRun::add_findings(RunResult& result) {
 }
 
 }  // namespace
+
+sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& progress) {
+    std::optional<Jvms>& jvms = plan.kafka.jvms;
+    if (jvms == Jvms::kCold) return "";
+    lift_soft_limits();
+    const auto warm = warm_up_all(plan, progress);
+    if (!warm && jvms) {
+        return sim::Failure(
+            fmt::format("the plan needs warm JVMs, but {}\nFor another run on cold JVMs, add "
+                        "--set kafka.jvms=cold",
+                        warm.error()));
+    }
+    jvms = warm ? Jvms::kWarm : Jvms::kCold;
+    return warm ? "" : "the JVMs start cold, which is much slower, because " + warm.error();
+}
 
 RunResult run_on_kafka(const Plan& plan, RunOptions options) {
     RealRun real(plan, std::move(options));

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "scenarios/kafka/nodes/distribution.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 
@@ -14,5 +15,11 @@ namespace assize::scenarios::real {
 /// a process does not start, the error has the end of its log. Requires: No other simulation exists
 /// in this thread.
 RunResult run_on_kafka(const Plan& plan, RunOptions options);
+
+/// Sets KafkaPlan::jvms, unless the plan has chosen, and warms up the JVMs that the plan needs.
+/// Returns a note if they must start cold instead, and an empty string otherwise.
+/// Fails: The plan asks for warm JVMs, and warm_jvm() fails.
+/// Requires: Virtual time is available, and no simulation exists in this thread.
+sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& progress = {});
 
 }  // namespace assize::scenarios::real

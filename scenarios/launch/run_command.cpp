@@ -46,6 +46,10 @@ ExitCode run_plan(const LoadedPlan& loaded, const RunCommandOptions& options,
     sim::Result<os::OwnedDescriptor, std::string> lock = os::OwnedDescriptor();
     if (has_real_processes(plan)) lock = os::lock_folder(std::filesystem::path(options.out) / name);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    // Real nodes may fail to start, and the earlier run may have needed jars that are gone.
+    const auto earlier = has_real_processes(plan)
+                             ? RunFolder::set_aside(std::filesystem::path(options.out) / name)
+                             : std::nullopt;
     auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
@@ -59,8 +63,11 @@ ExitCode run_plan(const LoadedPlan& loaded, const RunCommandOptions& options,
     LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder), common);
     phases.done("the run");
     if (!live_run.result.has_verdict()) {
+        if (earlier)
+            fmt::print(stderr, "assize: the earlier run is now in {}\n", earlier->string());
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
+    if (std::error_code ignored; earlier) std::filesystem::remove_all(*earlier, ignored);
 
     reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
     ExitCode determinism = ExitCode::kHeld;

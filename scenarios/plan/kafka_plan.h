@@ -14,6 +14,12 @@
 
 namespace assize::scenarios {
 
+/// The way in which the JVMs of real nodes and clients start. See docs/virtual-time.md.
+enum class Jvms : std::uint8_t {
+    kWarm,  // Each is a copy of a JVM that has already run Kafka.
+    kCold,  // Each is a new process, as in production.
+};
+
 /// The table [kafka].
 struct KafkaPlan {
     /// If this is set, the quorum is dynamic (KIP-853). This many controllers with the lowest ids
@@ -25,6 +31,8 @@ struct KafkaPlan {
     /// The number of KRaft controllers that wait beside a cluster with ZooKeeper, for a migration.
     /// Plan::cluster does not list them, because the model cannot have both kinds of nodes.
     std::optional<std::int32_t> migration_controllers = std::nullopt;
+    /// If this is empty, the JVMs are warm where that is possible. The model ignores it.
+    std::optional<Jvms> jvms = std::nullopt;
     bool operator==(const KafkaPlan&) const = default;
 };
 

@@ -43,7 +43,7 @@ bool needs_kafka(const FaultPlan& fault) {
 
 std::string part_that_needs_kafka(const Plan& plan) {
     if (!plan.share_consumers.empty()) return "[[share_consumer]]";
-    if (plan.kafka != KafkaPlan()) return "the table [kafka]";
+    if (plan.kafka != KafkaPlan{.jvms = plan.kafka.jvms}) return "the table [kafka]";
     const FaultPlan* fault = sim::find_where(plan.faults, needs_kafka);
     return fault ? "this " + std::string(name_of(fault->action)) : "";
 }

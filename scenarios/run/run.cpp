@@ -407,10 +407,15 @@ void Run::await_operator(bool is_whole) {
 void Run::await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at) {
     const checkers::RunConfig& setup = checkers_.setup();
     const auto awaits_no_follower = [](const auto& producer) { return producer.acks >= 0; };
-    // We cannot see the log end offsets of real nodes. So wait for a fixed time, after which every
-    // follower has either caught up or left the ISR.
+    const auto is_replicated = [&] {
+        return std::ranges::all_of(world_->partitions(), [&](const model::TopicPartition& each) {
+            return world_->cluster().is_replicated(each);
+        });
+    };
+    // After this time, every follower of a real leader has either caught up or left the ISR.
     if (plan_.on && std::ranges::any_of(setup.producers, awaits_no_follower))
-        go_on(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now());
+        await(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now(),
+              is_replicated);
     await(plan_.phases.healing.within,
           [&] { return recovery_check.is_whole() && recovery_check.is_all_readable(); });
 }

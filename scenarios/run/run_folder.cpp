@@ -28,6 +28,19 @@ sim::Result<void, std::string> outcome(const fs::path& path, std::string_view wh
 
 }  // namespace
 
+std::optional<fs::path> RunFolder::set_aside(const fs::path& folder) {
+    const fs::path earlier = folder / "earlier";
+    std::error_code ignored;
+    if (fs::is_symlink(folder, ignored)) return std::nullopt;
+    if (fs::exists(folder / kVerdictFile, ignored)) {
+        fs::remove_all(earlier, ignored);
+        fs::create_directory(earlier, ignored);
+        for (const std::string_view file : kAllFiles)
+            fs::rename(folder / file, earlier / file, ignored);
+    }
+    return fs::exists(earlier, ignored) ? std::optional(earlier) : std::nullopt;
+}
+
 sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
                                                       const std::string& name) {
     RunFolder folder(out / name);

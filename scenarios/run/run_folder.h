@@ -20,6 +20,10 @@ public:
     static sim::Result<RunFolder, std::string> create(const std::filesystem::path& out,
                                                       const std::string& name);
 
+    /// Moves the files of a finished run in `folder` to its subfolder "earlier", so that
+    /// create() keeps them. Returns that subfolder if it exists.
+    static std::optional<std::filesystem::path> set_aside(const std::filesystem::path& folder);
+
     const std::filesystem::path& path() const { return path_; }
     std::filesystem::path path_of(std::string_view file) const { return path_ / file; }
 

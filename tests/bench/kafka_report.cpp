@@ -1,4 +1,4 @@
-// The CPU time of a run on real Kafka, in virtual time and in real time.
+// The CPU time of a run on real Kafka, on warm JVMs, on cold JVMs, and in real time.
 
 #include <fmt/format.h>
 
@@ -10,11 +10,11 @@ namespace assize::bench {
 
 namespace {
 
-constexpr int kPairsOfKafkaRuns = 3;
-constexpr const char* kClocksOfKafka[] = {"virtual", "real"};
+constexpr int kRoundsOfKafkaRuns = 3;
+constexpr const char* kModesOfKafka[] = {"warm", "cold", "real"};
 
 /// Returns the verdict, or null if the run did not pass.
-Figures run_leader_crash(std::string_view clock, int seed) {
+Figures run_leader_crash(std::string_view mode, int seed) {
     const auto folder = os::make_private_folder().value();
     std::vector<std::string> command{
         assize_program(),
@@ -26,7 +26,7 @@ Figures run_leader_crash(std::string_view clock, int seed) {
         fmt::format("--seed={}", seed),
         "--out=" + folder->string(),
         R"(--set=cluster={brokers=3,roles="combined",timeouts="short"})"};
-    if (clock == "real") command.emplace_back("--real-time");
+    command.push_back(mode == "real" ? "--real-time" : fmt::format("--set=kafka.jvms={}", mode));
     const auto run = os::run_and_capture(command);
     return run && run->exit_status == 0 ? Figures::parse(run->standard_output) : Figures();
 }
@@ -35,17 +35,18 @@ Figures run_leader_crash(std::string_view clock, int seed) {
 
 std::optional<Figures> measure_kafka() {
     Figures figures;
-    for (int seed = 1; seed <= kPairsOfKafkaRuns; ++seed) {
-        for (const char* clock : kClocksOfKafka) {
-            const Figures verdict = run_leader_crash(clock, seed);
-            if (verdict.is_null() || verdict["clock"] != clock) {
-                fmt::print(stderr, "Kafka was not measured: no run passed in {} time\n", clock);
+    for (int seed = 1; seed <= kRoundsOfKafkaRuns; ++seed) {
+        for (const char* mode : kModesOfKafka) {
+            const Figures verdict = run_leader_crash(mode, seed);
+            if (verdict.is_null() ||
+                (verdict["clock"] == "real") != (mode == std::string_view("real"))) {
+                fmt::print(stderr, "Kafka was not measured: no {} run passed\n", mode);
                 return std::nullopt;
             }
-            Figures& means = figures[clock];
+            Figures& means = figures[mode];
             const auto add = [&](const char* key, const Figures& ns) {
                 const double before = means.contains(key) ? means[key].get<double>() : 0;
-                means[key] = before + ns.get<double>() / 1e9 / kPairsOfKafkaRuns;
+                means[key] = before + ns.get<double>() / 1e9 / kRoundsOfKafkaRuns;
             };
             add("nodes_cpu_s", verdict["target"]["nodes_cpu_ns"]);
             add("assize_cpu_s", verdict["target"]["assize_cpu_ns"]);
@@ -61,12 +62,12 @@ std::optional<Figures> measure_kafka() {
 
 void print_kafka(const Figures& figures) {
     fmt::print("leader_crash on three combined nodes of Kafka 4.4.0, means of {} runs\n",
-               kPairsOfKafkaRuns);
-    fmt::print("{:<9}{:>13}{:>14}{:>8}{:>19}\n", "clock", "nodes CPU s", "Assize CPU s", "wall s",
+               kRoundsOfKafkaRuns);
+    fmt::print("{:<9}{:>13}{:>14}{:>8}{:>19}\n", "mode", "nodes CPU s", "Assize CPU s", "wall s",
                "runs per CPU hour");
-    for (const char* clock : kClocksOfKafka) {
-        const auto of = [&](const char* key) { return figures[clock][key].get<double>(); };
-        fmt::print("{:<9}{:>13.1f}{:>14.1f}{:>8.1f}{:>19.0f}\n", clock, of("nodes_cpu_s"),
+    for (const char* mode : kModesOfKafka) {
+        const auto of = [&](const char* key) { return figures[mode][key].get<double>(); };
+        fmt::print("{:<9}{:>13.1f}{:>14.1f}{:>8.1f}{:>19.0f}\n", mode, of("nodes_cpu_s"),
                    of("assize_cpu_s"), of("wall_s"), of("runs_per_cpu_hour"));
     }
 }

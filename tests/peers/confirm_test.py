@@ -32,6 +32,8 @@ class KnownBug(unittest.TestCase):
             self.assertEqual(found["control"]["summary"], "no guarantee is violated")
             self.assertEqual(found["control"]["seed"], found["seed"])
             self.assertEqual(found["replayable"], found["clock"] == "virtual")
+            if found["replayable"]:
+                self.assertEqual(found["cold_attempts"][-1]["outcome"], "shown")
             shown = f"seed {found['seed']}" if found["replayable"] else "1 of [12]"
             self.assertRegex(page.read_text("utf-8"), rf"`{CAVEAT}`\].* {shown} .* holds ")
             report = Path(scratch, "confirmed", f"{CAVEAT}.md").read_text("utf-8")

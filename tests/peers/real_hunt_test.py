@@ -54,6 +54,16 @@ class RealHuntTest(unittest.TestCase):
         again = self.hunt(*shlex.split(kind["reproduce"])[1:])
         self.assertEqual(again["trace_hash"], found["trace_hash"])
 
+    def test_a_failure_of_warm_jvms_is_repeated_on_cold_ones(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        text = (HUNTS / "follower_overflows_index.toml").read_text()
+        (self.folder / "index.toml").write_text(text.partition("\n[expect]")[0])
+        kind = self.hunt("hunt", "index.toml", "--on=kafka:4.4.0", "--screen=1", "--seed=1",
+                         "--runs=1")["kinds"][0]
+        self.assertEqual(tomllib.loads(Path(kind["plan"]).read_text())["kafka"]["jvms"], "warm")
+        cold = tomllib.loads(Path(kind["cold_plan"]).read_text())
+        self.assertEqual((cold["kafka"]["jvms"], cold["seed"]), ("cold", kind["cold_jvms"]["seed"]))
+
     def test_the_kept_plans_fail_on_their_releases_and_pass_on_a_fixed_one(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         plans = sorted(HUNTS.glob("*_on_3.*.toml"))

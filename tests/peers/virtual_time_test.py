@@ -2,9 +2,11 @@
 
 import gzip
 import json
+import re
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -60,6 +62,18 @@ commit = "after"
 """
 
 
+def descendants_of(process: int) -> list[int]:
+    children = map(int, Path(f"/proc/{process}/task/{process}/children").read_text().split())
+    return [each for child in children for each in (child, *descendants_of(child))]
+
+
+def is_alive(process: int) -> bool:
+    try:
+        return Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
+    except OSError:
+        return False
+
+
 class VirtualTimeTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -102,10 +116,39 @@ class VirtualTimeTest(unittest.TestCase):
         calls[99] = b"0 broker-1/2 other 0x0"
         (folder / "nodes/calls.gz").write_bytes(gzip.compress(b"\n".join(calls)))
         saved = (folder / "verdict.json").read_text()
+        saved = saved.replace(first["environment"]["jdk"], "another")
         (folder / "verdict.json").write_text(saved.replace(first["trace_hash"], "0" * 16))
         replay = self.assize("replay", folder)
         self.assertEqual(replay.returncode, 3)
         self.assertIn("system call 100 is `0 broker-1/2 other 0x0` in the first", replay.stderr)
+        self.assertEqual(re.findall(r"the input (\w+) has changed", replay.stderr), ["jdk"])
+
+    def test_a_saved_plan_says_how_its_jvms_started(self):
+        for jvms, options in {"warm": [], "cold": ["--set", "kafka.jvms=cold"]}.items():
+            verdict = self.verdict("", *options)
+            self.assertEqual(verdict["target"]["warm_jvms"], jvms == "warm")
+            self.assertIn(f'jvms = "{jvms}"',
+                          (self.folder / verdict["folder"] / "plan.toml").read_text())
+            self.assertEqual(self.assize("replay", verdict["folder"]).returncode, 0)
+
+    def test_a_run_ends_as_soon_as_unreplicated_records_are_replicated(self):
+        verdict = self.verdict("", "--set", "producer.0.config.acks=1", "--set",
+                               'cluster.config."replica.lag.time.max.ms"=30000')
+        self.assertLess(verdict["stats"]["virtual_ns"], 15e9)
+
+    def test_no_copy_of_the_warm_jvm_survives_sigkill(self):
+        self.verdict("")
+        command = [PROGRAM, "run", "small.toml", "--on=kafka:4.4.0", "--set=phases.faults=1h"]
+        with subprocess.Popen(command, cwd=self.folder, stderr=subprocess.DEVNULL) as run:
+            log = self.folder / "out/latest/nodes/broker-1.log"
+            while (self.folder / "out/latest/verdict.json").exists() or not (
+                    log.exists() and "Kafka Server started" in log.read_text()):
+                time.sleep(0.1)
+            processes = descendants_of(run.pid)
+            run.kill()
+        self.assertEqual(len(processes), 2)  # The first process of the sandbox, and the JVM.
+        while any(is_alive(each) for each in processes):  # The limit of the test ends this.
+            time.sleep(0.1)
 
     def test_a_full_disk_stops_the_broker_and_its_error_is_an_event(self):
         verdict = self.verdict('[[fault]]\nat = "0s"\ndisk_full = "broker-1"\nfor = "2s"\n')

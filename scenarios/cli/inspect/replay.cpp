@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -73,6 +74,24 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
     return load_plan({.path = saved.plan_path});
 }
 
+/// Returns a line for each entry in which two fingerprints differ.
+std::string changed_inputs(const std::map<std::string, std::string>& before,
+                           const std::map<std::string, std::string>& now) {
+    if (before.empty()) return "\n  the saved run has no fingerprint of its environment";
+    std::map<std::string, std::string> all = before;
+    all.insert(now.begin(), now.end());
+    std::string lines;
+    for (const auto& each : all) {
+        const std::string old_value = sim::value_or(before, each.first, std::string("missing")),
+                          new_value = sim::value_or(now, each.first, std::string("missing"));
+        if (old_value != new_value)
+            lines += fmt::format("\n  the input {} has changed\n    before  {}\n    now     {}",
+                                 each.first, old_value, new_value);
+    }
+    return lines.empty() ? "\n  the JDK, the jars and the machine have the same fingerprint"
+                         : lines;
+}
+
 /// Describes how the replay differs from the saved run.
 std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
                          const LiveRun& again) {
@@ -82,11 +101,9 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
     if (saved.summary->git != now.git || saved.summary->version != now.version) {
         what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
                             saved.summary->version, saved.summary->git, now.version, now.git);
-    } else if (now.target) {
-        what +=
-            "; a run repeats only with the same jars and the same Java, so check whether you "
-            "have rebuilt Kafka";
     }
+    if (saved.summary->target && now.target)
+        what += changed_inputs(saved.summary->target->environment, now.target->environment);
     const auto before = read_events_in(saved.folder, saved.summary->verdict);
     if (!before) return what + "\n  the saved trace cannot be read: " + before.error();
     return what + "\n  " +

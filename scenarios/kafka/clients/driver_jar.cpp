@@ -1,12 +1,8 @@
 #include "scenarios/kafka/clients/driver_jar.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "scenarios/kafka/nodes/java.h"
-#include "sim/native/os/output_file.h"
-#include "sim/running_hash.h"
 
 namespace assize::scenarios::real {
 
@@ -24,51 +20,53 @@ constexpr std::string_view kJarsOfClients[] = {"kafka-clients-", "slf4j-",  "rel
 
 sim::Result<void, std::string> compile_driver(const Distribution& clients,
                                               const std::filesystem::path& folder) {
-    std::map<std::string, std::string_view> sources{{"Driver.java", kSourceOfDriver}};
-    if (clients.is_at_least(4, 1)) sources["ShareCalls.java"] = kSourceOfShareCalls;
-    TRY(compile_java(clients, sources, folder));
+    TRY(compile_java(clients, sources_of_driver(clients), folder));
     return run_to_end(java_command(clients, {"-m", "jdk.jartool/sun.tools.jar.Main", "cf0",
                                              "driver.jar", "-C", "classes", "."}),
                       logging_to(folder / "compiler.log"));
+}
+
+/// Adds the driver's jar to a JVM, and removes the jars that the clients do not need.
+sim::Result<supervisor::Sandbox, std::string> jvm_of_driver(Distribution clients,
+                                                            const std::filesystem::path& folder,
+                                                            const std::filesystem::path& archive,
+                                                            const std::filesystem::path& cache) {
+    TRY(jvm_for(clients, folder, kNoArchive, supervisor::Clock::kVirtual));  // Copies all jars.
+    std::erase_if(clients.jars, [](const std::filesystem::path& jar) {
+        return std::ranges::none_of(kJarsOfClients, [&](std::string_view name) {
+            return jar.filename().string().starts_with(name);
+        });
+    });
+    TRY(write_logging_settings(folder));
+    return jvm_for(clients, folder, archive, supervisor::Clock::kVirtual,
+                   cache / "undated/driver.jar");
 }
 
 /// Compiles the driver, and runs it once so that Java writes the archive of its classes.
 sim::Result<void, std::string> build_driver(const Distribution& clients,
                                             const std::filesystem::path& folder) {
     TRY(compile_driver(clients, folder));
-    TRY(write_logging_settings(folder));
-    supervisor::Sandbox jvm =
-        jvm_for(clients, folder, "", supervisor::Clock::kVirtual, folder / "driver.jar");
+    TRY(copy_without_dates({{"undated/driver.jar", folder / "driver.jar"}}, folder));
+    supervisor::Sandbox jvm = TRY(jvm_of_driver(clients, folder, "", folder));
     jvm.command.emplace_back("Driver");
     jvm.output = folder / "archive.log";
-    const auto load_classes = [&](sim::Fiber& fiber, supervisor::Supervisor& supervisor) {
-        return supervisor::Program(supervisor, jvm).run(fiber);
-    };
-    return run_alone(TRY(os::make_private_folder()), load_classes, 0)
-        .map_error([&](const std::string& why) {
-            return fmt::format("the driver for the Java clients {}:\n{}", why,
-                               last_lines_of(jvm.output));
-        });
+    return run_alone(jvm).map_error(
+        [](const std::string& why) { return "the driver for the Java clients failed. " + why; });
 }
 
 }  // namespace
 
-sim::Result<supervisor::Sandbox, std::string> prepare_driver(Distribution clients,
+std::map<std::string, std::string_view> sources_of_driver(const Distribution& clients) {
+    std::map<std::string, std::string_view> sources{{"Driver.java", kSourceOfDriver}};
+    if (clients.is_at_least(4, 1)) sources["ShareCalls.java"] = kSourceOfShareCalls;
+    return sources;
+}
+
+sim::Result<supervisor::Sandbox, std::string> prepare_driver(const Distribution& clients,
                                                              const std::filesystem::path& folder) {
-    std::erase_if(clients.jars, [](const std::filesystem::path& jar) {
-        return std::ranges::none_of(kJarsOfClients, [&](std::string_view name) {
-            return jar.filename().string().starts_with(name);
-        });
-    });
-    sim::RunningHash hash;
-    hash.add(kSourceOfDriver);
-    hash.add(kSourceOfShareCalls);
-    const std::filesystem::path cache =
-        clients.derived / fmt::format("driver-{:016x}", hash.value());
+    const std::filesystem::path cache = folder_for_supervised(clients, "driver");
     TRY(make_once(cache, std::bind_front(build_driver, clients)));
-    TRY(write_logging_settings(folder));
-    return jvm_for(clients, folder, cache / kArchiveOfClasses, supervisor::Clock::kVirtual,
-                   cache / "driver.jar");
+    return jvm_of_driver(clients, folder, cache / kArchiveOfClasses, cache);
 }
 
 }  // namespace assize::scenarios::real

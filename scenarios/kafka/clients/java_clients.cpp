@@ -144,12 +144,9 @@ sim::Result<int, std::string> JavaClients::run_jvm(sim::Fiber& fiber,
     }
     const std::string& name = fiber.process().name();
     TRY(os::write_whole_file(folder_ / (name + ".hosts"), hosts));
-    supervisor::Sandbox sandbox = driver_;
-    sandbox.output = folder_ / (name + ".log");
-    sandbox.command.insert(sandbox.command.end(),
-                           {"-Djdk.net.hosts.file=" + name + ".hosts", "Driver", subnet + "0",
-                            std::to_string(kPortOfDriver)});
-    return supervisor::Program(*supervisor_, sandbox).run(fiber);
+    const std::vector<std::string> main{"Driver", subnet + "0", std::to_string(kPortOfDriver)};
+    return supervisor::Program(*supervisor_, with_main_class(driver_, folder_, name, main))
+        .run(fiber);
 }
 
 }  // namespace assize::scenarios::real

@@ -25,8 +25,8 @@ model::config::Settings settings_for_java(sim::Fiber& fiber, model::config::Scop
 /// and of its host apply to the JVM. Its connections pass through the simulated network.
 class JavaClients final : public ClientLibrary {
 public:
-    /// `driver` is the result of prepare_driver() for `folder`. The folder gets the files NAME.log
-    /// and NAME.hosts for each application.
+    /// `driver` is the result of prepare_driver() or warm_jvm() for `folder`. The folder gets the
+    /// files NAME.log and NAME.hosts for each application.
     JavaClients(const Plan& plan, supervisor::Sandbox driver, std::filesystem::path folder)
         : plan_(plan), driver_(std::move(driver)), folder_(std::move(folder)) {}
 

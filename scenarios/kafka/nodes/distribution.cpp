@@ -1,20 +1,13 @@
 #include "scenarios/kafka/nodes/distribution.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <openssl/sha.h>
-#include <pwd.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
-#include <cerrno>
 #include <cstdio>
 #include <cstdlib>
-#include <fstream>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -26,8 +19,6 @@
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/permissions.h"
 #include "sim/native/os/output_file.h"
-#include "sim/native/os/owned_descriptor.h"
-#include "sim/running_hash.h"
 
 namespace assize::scenarios::real {
 namespace {
@@ -64,6 +55,11 @@ sim::Result<Distribution, std::string> find_java() {
             "Java is missing: there is no java in PATH, and JAVA_HOME is not set. Kafka needs Java "
             "17 or later; in Debian that is the package default-jre-headless"));
     }
+    Distribution found{.version = {}, .java = *java, .java_version = {}, .jars = {}, .derived = {}};
+    found.jdk = find_jdk(*java);
+    // This saves the start of a JVM in each run.
+    found.java_version = found.jdk ? found.jdk->version : "";
+    if (found.java_release() > 0) return found;
     const auto response = os::run_and_capture({java->string(), "--version"},
                                               os::StandardError::kDropped, kJavaOptionVariables);
     if (!response) {
@@ -78,8 +74,8 @@ sim::Result<Distribution, std::string> find_java() {
         std::istringstream(line) >> product >> version;
         if ((product != "openjdk" && product != "java") || std::atoi(version.c_str()) <= 0)
             continue;
-        return Distribution{
-            .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
+        found.java_version = version;
+        return found;
     }
     return sim::Failure(fmt::format(
         "the version of Java is unknown: `{} --version` printed no version (exit code {}). Java 8 "
@@ -184,41 +180,11 @@ sim::Result<void, std::string> check_unique(const std::vector<std::filesystem::p
     return {};
 }
 
-/// Returns the cache folder for derived files. Java's class archive is valid only for the same Java
-/// and the same jars. So the folder's name depends on the Java version, and on the path and date of
-/// each jar.
 std::filesystem::path derived_folder_of(const Distribution& found) {
-    sim::RunningHash hash;
-    hash.add(found.java_version);
-    std::vector<std::filesystem::path> files = found.jars;
-    files.push_back(found.java);
-    for (const std::filesystem::path& file : files) {
-        std::error_code error;
-        const auto date = std::filesystem::last_write_time(file, error).time_since_epoch();
-        hash.add(file.string());
-        hash.add(static_cast<std::uint64_t>(date.count()));
-    }
-    return cache_folder() / fmt::format("derived-{}-{:016x}", found.version, hash.value());
-}
-
-std::string sha256_in_hex(std::string_view bytes) {
-    std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
-    SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), sum.data());
-    return fmt::format("{:02x}", fmt::join(sum, ""));
-}
-
-/// Computes Distribution::sha256. A process reads the same jars only once, because they are large.
-std::string sum_of_jars(const Distribution& found) {
-    static std::map<std::filesystem::path, std::string> known;
-    std::string& sum = known[found.derived];
-    if (!sum.empty()) return sum;
-    std::string lines;
-    for (const std::filesystem::path& jar : found.jars) {
-        std::ostringstream bytes;
-        bytes << std::ifstream(jar, std::ios::binary).rdbuf();
-        lines += fmt::format("{}  {}\n", sha256_in_hex(bytes.view()), jar.filename().string());
-    }
-    return sum = sha256_in_hex(lines);
+    const std::string java =
+        found.jdk ? found.jdk->root.filename().string() : found.java_version + found.java.string();
+    return cache_folder() /
+           fmt::format("derived-{}-{:.16}", found.version, sha256_in_hex(found.sha256 + java));
 }
 
 }  // namespace
@@ -243,6 +209,12 @@ std::string to_string(const KafkaChoice& choice) {
 
 KafkaChoice default_kafka_for(const model::ClusterConfig& cluster) {
     return {.version = default_release_for(cluster)};
+}
+
+NamedFiles Distribution::named_jars() const {
+    NamedFiles named;
+    for (const std::filesystem::path& jar : jars) named[jar.filename()] = jar;
+    return named;
 }
 
 int Distribution::java_release() const {
@@ -289,8 +261,8 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     }
     TRY(check_unique(found.jars));
     found.version = *version;
+    found.sha256 = sum_of(found.named_jars());
     found.derived = derived_folder_of(found);
-    found.sha256 = sum_of_jars(found);
     for (const auto& [release, sum] : kSumsOfReleases) {
         if (release != choice.version || sum == found.sha256) continue;
         return sim::Failure(
@@ -299,47 +271,6 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
                         folder.string(), found.sha256, release, sum, kFolderInstead));
     }
     return check_versions(found, choice, cluster).map([&] { return found; });
-}
-
-std::filesystem::path cache_folder() {
-    const char* cache = std::getenv("XDG_CACHE_HOME");
-    if (cache && *cache) return std::filesystem::absolute(cache) / "assize";
-    const char* home = std::getenv("HOME");
-    if (home && *home) return std::filesystem::absolute(home) / ".cache/assize";
-    // The current folder is no alternative, because it may contain somebody else's jars.
-    const passwd* user = getpwuid(getuid());
-    return std::filesystem::path("/") / (user ? user->pw_dir : "") / ".cache/assize";
-}
-
-sim::Result<void, std::string> make_once(const std::filesystem::path& folder,
-                                         const FolderContent& fill) {
-    std::error_code error;
-    const auto failure = [&](std::error_code why) {
-        return sim::Failure(fmt::format("cannot make {}: {}; XDG_CACHE_HOME can name another cache",
-                                        folder.string(), why.message()));
-    };
-    if (std::filesystem::exists(folder, error)) return {};
-    std::filesystem::create_directories(folder.parent_path(), error);
-    if (error) return failure(error);
-    const std::string lock_file = folder.string() + ".lock";
-    const os::OwnedDescriptor lock(open(lock_file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666));
-    if (lock.get() < 0 || flock(lock.get(), LOCK_EX) != 0) {
-        return failure({errno, std::generic_category()});
-    }
-    if (std::filesystem::exists(folder, error)) return {};
-
-    const std::filesystem::path part = folder.string() + ".part";
-    // Remove anything that a killed process has left behind.
-    std::filesystem::remove_all(part, error);
-    std::filesystem::create_directory(part, error);
-    if (error) return failure(error);
-    if (auto filled = fill(part); !filled) {
-        std::filesystem::remove_all(part, error);
-        return filled;
-    }
-    std::filesystem::rename(part, folder, error);
-    if (error) return failure(error);
-    return {};
 }
 
 }  // namespace assize::scenarios::real

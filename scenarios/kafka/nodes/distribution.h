@@ -2,11 +2,14 @@
 
 #include <filesystem>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "model/cluster.h"
+#include "scenarios/kafka/nodes/cache.h"
+#include "scenarios/kafka/nodes/java_root.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::real {
@@ -40,7 +43,9 @@ struct Distribution {
     std::filesystem::path derived;
     /// The sum of all jars, as `sha256sum *.jar | sha256sum` prints it in the C locale.
     std::string sha256 = {};
+    std::optional<Jdk> jdk = std::nullopt;  // Empty if `java` is only a script.
 
+    NamedFiles named_jars() const;
     /// Returns the first number of `java_version`.
     int java_release() const;
     /// Returns true if the version is at least MAJOR.MINOR.
@@ -64,17 +69,5 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
 /// Returns true if find_distribution() would fail regardless of the installed software. This is the
 /// case if the folder does not exist, or if the release does not suit the cluster.
 bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& cluster);
-
-/// Returns $XDG_CACHE_HOME/assize, or ~/.cache/assize. It may not exist yet.
-std::filesystem::path cache_folder();
-
-/// A function that fills an empty folder, or returns an error message for the user.
-using FolderContent = std::function<sim::Result<void, std::string>(const std::filesystem::path&)>;
-
-/// Creates and fills a folder, unless it already exists. The folder appears only when it is
-/// complete. Other processes that need the folder wait for the lock on FOLDER.lock.
-/// Fails: `fill` fails, or the folder cannot be written.
-sim::Result<void, std::string> make_once(const std::filesystem::path& folder,
-                                         const FolderContent& fill);
 
 }  // namespace assize::scenarios::real

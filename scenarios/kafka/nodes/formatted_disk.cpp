@@ -19,6 +19,7 @@ namespace {
 
 /// Runs Kafka's StorageTool (kafka-storage.sh) to format FOLDER/disk. The tool opens no socket.
 sim::Result<void, std::string> run_storage_tool(const Distribution& distribution,
+                                                supervisor::Clock clock,
                                                 const model::config::Settings& settings,
                                                 const std::vector<std::string>& features,
                                                 const std::filesystem::path& folder) {
@@ -27,8 +28,13 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
     arguments.insert(arguments.end(), features.begin(), features.end());
     TRY(os::write_whole_file(folder / "node.properties", properties_text(settings)));
     TRY(write_logging_settings(folder));
-    const auto done =
-        run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
+    // In virtual time, the dates and the random ids in the tool's files are always the same.
+    supervisor::Sandbox jvm = TRY(jvm_for(distribution, folder, kNoArchive, clock));
+    jvm.command.insert(jvm.command.end(), arguments.begin(), arguments.end());
+    jvm.output = folder / "format.log";
+    const auto done = clock == supervisor::Clock::kVirtual
+                          ? run_alone(jvm)
+                          : run_to_end(jvm.command, logging_to(jvm.output));
     if (done) return done;
     if (done.error().find("ClassNotFoundException") != std::string::npos) {
         return sim::Failure(fmt::format("a jar in `{}` is missing or damaged:\n{}",
@@ -70,7 +76,8 @@ std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
 sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
     const Distribution& distribution, const model::ClusterConfig& cluster,
     const model::NodeConfig& node, const model::config::Settings& settings,
-    const std::filesystem::path& folder, std::optional<std::int32_t> voters) {
+    const std::filesystem::path& folder, supervisor::Clock clock,
+    std::optional<std::int32_t> voters) {
     const std::string role = node.is_controller() ? "controller" : "broker";
     model::config::Settings of_tool = {
         {"process.roles", role},
@@ -86,8 +93,12 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
         std::vector<std::string> options = feature_arguments(cluster, distribution);
         if (!option.empty()) options.push_back(option);
         const std::uint64_t hash = sim::hash_with_seed(fmt::to_string(fmt::join(options, " ")), 0);
-        const auto cached = distribution.derived / fmt::format("{}-{:016x}", role, hash);
-        TRY(make_once(cached, std::bind_front(run_storage_tool, distribution, of_tool, options)));
+        const std::string name = fmt::format("{}-{}-{:016x}", role, of_tool["node.id"], hash);
+        const auto cached = clock == supervisor::Clock::kVirtual
+                                ? folder_for_supervised(distribution, name)
+                                : distribution.derived / name;
+        TRY(make_once(cached,
+                      std::bind_front(run_storage_tool, distribution, clock, of_tool, options)));
         return cached / "disk";
     };
 

@@ -6,6 +6,7 @@
 
 #include "model/cluster.h"
 #include "scenarios/kafka/nodes/distribution.h"
+#include "sim/native/supervisor/event_loop.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::real {
@@ -18,10 +19,13 @@ public:
     /// `settings` is the node's server.properties. The paths in it are relative to `folder`.
     /// Fails: The release does not support the cluster's features. The message contains the tool's
     /// output.
-    static sim::Result<FormattedDisk, std::string> prepare(
-        const Distribution& distribution, const model::ClusterConfig& cluster,
-        const model::NodeConfig& node, const model::config::Settings& settings,
-        const std::filesystem::path& folder, std::optional<std::int32_t> voters = std::nullopt);
+    static sim::Result<FormattedDisk, std::string> prepare(const Distribution& distribution,
+                                                           const model::ClusterConfig& cluster,
+                                                           const model::NodeConfig& node,
+                                                           const model::config::Settings& settings,
+                                                           const std::filesystem::path& folder,
+                                                           supervisor::Clock clock,
+                                                           std::optional<std::int32_t> voters);
 
     /// Creates the node's folders. Each value of `disk` gives different directory ids.
     /// Fails: A file cannot be written.

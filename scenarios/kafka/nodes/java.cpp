@@ -1,15 +1,63 @@
 #include "scenarios/kafka/nodes/java.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <poll.h>
 
 #include <algorithm>
+#include <array>
 #include <fstream>
 #include <iterator>
 
 #include "sim/native/os/output_file.h"
 
 namespace assize::scenarios::real {
+
+namespace {
+
+constexpr std::string_view kSumOfSupervisor =
+#include "scenarios/kafka/nodes/sum_of_supervisor.inc"
+    ;
+constexpr const char* kCopiedJars = "jars";
+
+constexpr std::array kOptionsInVirtualTime{
+    // A JVM on one processor needs no second compiler thread, and no limits of a container.
+    "-XX:-UseContainerSupport", "-XX:CICompilerCount=1", "-XX:-UseDynamicNumberOfCompilerThreads",
+    // This matters only on a machine that cannot hide its processor.
+    "-XX:UseAVX=0",
+    // The compression libraries unpack their native code, and the root folder has no /tmp.
+    "-Djava.io.tmpdir=/srv"};
+
+supervisor::Sandbox java_in(const std::filesystem::path& root) {
+    return {.command = {kJavaInRoot},
+            .environment = {"LC_CTYPE=C.UTF-8", "LD_LIBRARY_PATH=/lib64", "MALLOC_ARENA_MAX=1",
+                            "GLIBC_TUNABLES=glibc.cpu.hwcap_mask=0:glibc.cpu.hwcaps=-AVX512F,"
+                            "-AVX512CD,-AVX512BW,-AVX512DQ,-AVX512VL,-AVX2,-AVX"},
+            .root = root,
+            .processor = supervisor::Processor::kFixed};
+}
+
+/// Copies the JDK and the jars to the cache, so that neither their places nor their dates matter.
+sim::Result<void, std::string> make_root(const Distribution& distribution) {
+    if (!distribution.jdk) {
+        return sim::Failure(fmt::format(
+            "virtual time needs the folder of a JDK, but {} is not in one. Set JAVA_HOME",
+            distribution.java.string()));
+    }
+    TRY(make_once(distribution.jdk->root,
+                  [&](const std::filesystem::path& part) -> sim::Result<void, std::string> {
+                      TRY(fill_root(*distribution.jdk, part));
+                      // The archives of Kafka's classes extend this one of the JDK's classes.
+                      supervisor::Sandbox dump = java_in(part);
+                      dump.command.insert(dump.command.end(), {"-XX:+UseSerialGC", "-Xshare:dump"});
+                      dump.output = part / "archive.log";
+                      return run_alone(dump);
+                  }));
+    return make_once(distribution.derived / kCopiedJars,
+                     std::bind_front(copy_without_dates, distribution.named_jars()));
+}
+
+}  // namespace
 
 std::vector<std::string> java_command(const Distribution& distribution,
                                       const std::vector<std::string>& arguments) {
@@ -31,51 +79,82 @@ std::vector<std::string> java_command(const Distribution& distribution,
     return command;
 }
 
-supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
-                            const std::filesystem::path& archive, supervisor::Clock clock,
-                            const std::filesystem::path& own_jar) {
-    supervisor::Sandbox jvm{.command = {}, .environment = {"LC_ALL=C.UTF-8"}};
+sim::Result<supervisor::Sandbox, std::string> jvm_for(Distribution distribution,
+                                                      const std::filesystem::path& folder,
+                                                      const std::filesystem::path& archive,
+                                                      supervisor::Clock clock,
+                                                      const std::filesystem::path& own_jar) {
+    const bool is_virtual = clock == supervisor::Clock::kVirtual;
+    supervisor::Sandbox jvm{.command = {}};
     const auto shown = [&](const std::string& name, const std::filesystem::path& real) {
         jvm.mounts[name] = real;
-        return clock == supervisor::Clock::kReal
-                   ? real
-                   : std::filesystem::path(supervisor::kMountFolder) / name;
+        return is_virtual ? std::filesystem::path(supervisor::kMountFolder) / name : real;
     };
+    std::vector<std::string> options;
+    if (is_virtual) {
+        TRY(make_root(distribution));
+        jvm = java_in(distribution.jdk->root);
+        distribution.java = kJavaInRoot;
+        options.assign(kOptionsInVirtualTime.begin(), kOptionsInVirtualTime.end());
+        const auto jars = shown("kafka", distribution.derived / kCopiedJars);
+        for (std::filesystem::path& jar : distribution.jars) jar = jars / jar.filename();
+    }
     jvm.working_folder = shown("nodes", folder);
-    const auto jars = shown("kafka", distribution.jars.front().parent_path());
-    for (std::filesystem::path& jar : distribution.jars) jar = jars / jar.filename();
     if (!own_jar.empty()) distribution.jars.push_back(shown(own_jar.filename(), own_jar));
     std::error_code ignored;
-    std::vector<std::string> options;
-    if (archive.empty()) options = {fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)};
+    if (archive.empty())
+        options.push_back(fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses));
     if (std::filesystem::exists(archive, ignored))
-        options = {"-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string()};
-    if (clock == supervisor::Clock::kVirtual) {
-        // A JVM on one processor needs no second compiler thread, and no limits of a container.
-        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:CICompilerCount=1",
-                                       "-XX:-UseDynamicNumberOfCompilerThreads"});
-        // The compression libraries unpack their native code. In the shared /tmp, two runs with the
-        // same seed would choose the same name for it.
-        options.push_back(fmt::format("-Djava.io.tmpdir={}", supervisor::kMountFolder));
-        distribution.java = std::filesystem::canonical(distribution.java, ignored);
-    }
+        options.push_back("-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string());
     jvm.command = java_command(distribution, options);
     return jvm;
 }
 
-sim::Result<void, std::string> run_alone(const os::PrivateFolder& sockets,
-                                         const SupervisedBody& body, int expected) {
+supervisor::Sandbox with_main_class(supervisor::Sandbox jvm, const std::filesystem::path& folder,
+                                    const std::string& name, const std::vector<std::string>& main) {
+    jvm.output = folder / (name + ".log");
+    if (jvm.image.empty()) {
+        jvm.command.push_back("-Djdk.net.hosts.file=" + name + ".hosts");
+        jvm.command.insert(jvm.command.end(), main.begin(), main.end());
+    } else {  // See WarmJvm.java.
+        jvm.mounts["hosts"] = folder / (name + ".hosts");
+        jvm.texts["arguments"] = fmt::to_string(fmt::join(main, "\n"));
+    }
+    return jvm;
+}
+
+std::filesystem::path folder_for_supervised(const Distribution& distribution,
+                                            std::string_view name) {
+    return distribution.derived / fmt::format("{}-{:.16}", name, kSumOfSupervisor);
+}
+
+sim::Result<void, std::string> run_alone(const SupervisedBody& body, int expected,
+                                         sim::Duration limit) {
+    const os::PrivateFolder sockets = TRY(os::make_private_folder());
     sim::Simulation simulation({});
     supervisor::EventLoop loop(simulation, supervisor::Clock::kVirtual);
     supervisor::Supervisor supervisor(loop, {.sockets = sockets});
     sim::Result<int, std::string> status = sim::Failure(std::string("did not stop"));
-    simulation.add_host({.name = "jvm"}).start("jvm", [&](sim::Fiber& fiber) {
+    // The files and caches that this JVM leaves behind must be older than every run.
+    const sim::ClockOptions clock{.wall_at_start =
+                                      sim::kWallEpoch - sim::Duration::seconds(86'400)};
+    simulation.add_host({.name = "jvm", .clock = clock}).start("jvm", [&](sim::Fiber& fiber) {
         status = body(fiber, supervisor);
     });
-    loop.run_until(simulation.now() + sim::Duration::seconds(120));
+    loop.run_until(simulation.now() + limit);
     simulation.end();
-    if (TRY(status) == expected) return {};
-    return sim::Failure(fmt::format("ended with status {}", *status));
+    if (TRY(status) != expected) return sim::Failure(fmt::format("ended with status {}", *status));
+    if (supervisor.is_repeatable) return {};
+    return sim::Failure(std::string("computed for too long without a system call"));
+}
+
+sim::Result<void, std::string> run_alone(const supervisor::Sandbox& jvm) {
+    const auto run = [&](sim::Fiber& fiber, supervisor::Supervisor& supervisor) {
+        return supervisor::Program(supervisor, jvm).run(fiber);
+    };
+    return run_alone(run, 0).map_error([&](const std::string& why) {
+        return fmt::format("Java {}:\n{}", why, last_lines_of(jvm.output));
+    });
 }
 
 os::ChildOptions logging_to(const std::filesystem::path& log) {
@@ -95,6 +174,8 @@ sim::Result<void, std::string> write_logging_settings(const std::filesystem::pat
                              // polls the server.
                              "log4j.logger.org.apache.zookeeper.server.NIOServerCnxn=WARN\n"
                              "log4j.appender.out=org.apache.log4j.ConsoleAppender\n"
+                             // The driver of the clients replaces System.out in a warm JVM.
+                             "log4j.appender.out.follow=true\n"
                              "log4j.appender.out.layout=org.apache.log4j.PatternLayout\n"
                              "log4j.appender.out.layout.ConversionPattern=" +
                                  pattern));
@@ -103,6 +184,7 @@ sim::Result<void, std::string> write_logging_settings(const std::filesystem::pat
                                 "rootLogger.appenderRef.out.ref=out\n"
                                 "appender.out.type=Console\n"
                                 "appender.out.name=out\n"
+                                "appender.out.follow=true\n"
                                 "appender.out.layout.type=PatternLayout\n"
                                 "appender.out.layout.pattern=" +
                                     pattern);

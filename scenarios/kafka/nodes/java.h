@@ -28,18 +28,37 @@ inline constexpr std::string_view kArchiveOfClasses = "classes.jsa";
 /// `archive`. If that path is empty, the JVM writes an archive to `folder` when it exits. `own_jar`
 /// is added to the class path. In virtual time, the JVM sees its files under the same paths on
 /// every machine, because the paths appear in its log and influence the order of its hash tables.
-supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
-                            const std::filesystem::path& archive, supervisor::Clock clock,
-                            const std::filesystem::path& own_jar = {});
+/// Fails: In virtual time, Java is only a script, or its root folder cannot be made.
+/// Requires: In virtual time, no simulation exists in this thread.
+sim::Result<supervisor::Sandbox, std::string> jvm_for(Distribution distribution,
+                                                      const std::filesystem::path& folder,
+                                                      const std::filesystem::path& archive,
+                                                      supervisor::Clock clock,
+                                                      const std::filesystem::path& own_jar = {});
+/// A value of `archive` for a JVM that neither reads nor writes one.
+inline constexpr const char* kNoArchive = "/dev/null/none";
+
+/// Completes a cold or warm JVM. `main` has the class and its arguments. The JVM resolves names
+/// with FOLDER/NAME.hosts, and appends its output to FOLDER/NAME.log.
+supervisor::Sandbox with_main_class(supervisor::Sandbox jvm, const std::filesystem::path& folder,
+                                    const std::string& name, const std::vector<std::string>& main);
+
+/// Returns the cache folder for files that a supervised JVM writes. They are inputs of later runs,
+/// so the name also depends on the code of Assize that influences them.
+std::filesystem::path folder_for_supervised(const Distribution& distribution,
+                                            std::string_view name);
 
 /// Runs a program, and returns its exit status (see supervisor::Program::run()).
 using SupervisedBody =
     std::function<sim::Result<int, std::string>(sim::Fiber&, supervisor::Supervisor&)>;
-/// Calls `body` in a simulation of its own, for at most two minutes of virtual time.
-/// Fails: The body fails, does not return in time, or returns another status than `expected`.
+/// Calls `body` in a simulation of its own, for at most `limit` of virtual time.
+/// Fails: The body fails, does not return in time, or returns another status than `expected`, or
+/// the simulation is not repeatable.
 /// Requires: No simulation exists in this thread.
-sim::Result<void, std::string> run_alone(const os::PrivateFolder& sockets,
-                                         const SupervisedBody& body, int expected);
+sim::Result<void, std::string> run_alone(const SupervisedBody& body, int expected,
+                                         sim::Duration limit = sim::Duration::seconds(120));
+/// Runs a JVM that must succeed. The message of a failure has the end of its output.
+sim::Result<void, std::string> run_alone(const supervisor::Sandbox& jvm);
 
 /// Returns the options for a JVM that appends its output to `log`. The JVM's working directory is
 /// the folder of `log`.

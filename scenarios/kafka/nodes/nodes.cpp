@@ -41,10 +41,7 @@ supervisor::Sandbox as_node(supervisor::Sandbox jvm, const std::filesystem::path
     const char* main_class = model::role_of_process(name) == model::ProcessRole::kZooKeeper
                                  ? "org.apache.zookeeper.server.quorum.QuorumPeerMain"
                                  : "kafka.Kafka";
-    jvm.output = folder / (name + ".log");
-    jvm.command.insert(jvm.command.end(), {"-Djdk.net.hosts.file=" + name + ".hosts", main_class,
-                                           "./" + name + ".properties"});
-    return jvm;
+    return with_main_class(std::move(jvm), folder, name, {main_class, "./" + name + ".properties"});
 }
 
 }  // namespace
@@ -61,7 +58,8 @@ sim::Result<void, std::string> NodeProcess::format_blank_disk() {
 }
 
 sim::Result<int, std::string> NodeProcess::run(sim::Fiber& fiber,
-                                               supervisor::Supervisor& supervisor) {
+                                               supervisor::Supervisor& supervisor,
+                                               bool has_disk_faults) {
     if (needs_blank_disk_) {
         TRY(format_blank_disk());
         if (const auto copied = supervisor::copy_to_disk(fiber, setup_.data); !copied)
@@ -70,8 +68,11 @@ sim::Result<int, std::string> NodeProcess::run(sim::Fiber& fiber,
     } else if (has_lost_power_) {
         TRY(supervisor::copy_from_disk(fiber, setup_.data));
     }
+    is_all_cached_ = needs_blank_disk_ || (is_all_cached_ && !has_lost_power_);
     needs_blank_disk_ = has_lost_power_ = false;
     if (next_jvm_) setup_.jvm = *next_jvm_;
+    // A third of a broker's calls read the header of a batch, mostly from the page cache.
+    setup_.jvm.ignores_short_reads = is_all_cached_ && !has_disk_faults;
     const auto data =
         setup_.jvm.working_folder / setup_.data.lexically_relative(log().parent_path());
     return supervised_.emplace(supervisor, setup_.jvm, data.lexically_normal()).run(fiber);
@@ -112,42 +113,41 @@ std::string NodeProcess::end_of_log() const {
 Nodes::Nodes(Addresses addresses, std::filesystem::path folder)
     : addresses_(std::move(addresses)), folder_(std::move(folder)) {}
 
-sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distribution& distribution,
-                                                                const model::ClusterConfig& cluster,
-                                                                const std::filesystem::path& folder,
-                                                                const Progress& progress,
-                                                                supervisor::Clock clock,
-                                                                const KafkaPlan& kafka) {
+sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(
+    const Distribution& distribution, const model::ClusterConfig& cluster,
+    const std::filesystem::path& folder, const Progress& progress, const KafkaPlan& kafka,
+    const std::optional<supervisor::Sandbox>& supervised) {
     if (const auto error = model::check(cluster)) return sim::Failure(error->message);
     if (const auto rejected = rejected_settings(cluster); !rejected.empty()) {
         return sim::Failure(fmt::to_string(fmt::join(rejected, "\n")));
     }
     model::ClusterConfig whole = cluster;
     add_migration_controllers(kafka, whole);
-    return make(distribution, whole, std::filesystem::absolute(folder),
-                archive_of(distribution, clock, progress), clock, kafka);
+    const std::filesystem::path absolute = std::filesystem::absolute(folder);
+    using enum supervisor::Clock;
+    if (supervised) return make(distribution, whole, absolute, *supervised, kVirtual, kafka);
+    return make(distribution, whole, absolute,
+                TRY(cold_jvm(distribution, absolute, kReal, progress)), kReal, kafka);
 }
 
-std::filesystem::path Nodes::archive_of(const Distribution& distribution, supervisor::Clock clock,
-                                        const Progress& progress) {
-    // The class archive halves the startup time. Java ignores an archive that is missing or does
-    // not match, so a failure here does not fail the run.
+sim::Result<supervisor::Sandbox, std::string> Nodes::cold_jvm(const Distribution& distribution,
+                                                              const std::filesystem::path& folder,
+                                                              supervisor::Clock clock,
+                                                              const Progress& progress) {
+    // The class archive halves the startup time. It is valid only for jars with the same paths and
+    // dates. In real time, a failure does not fail the run, because Java does without the archive.
     const std::filesystem::path archive =
-        distribution.derived /
-        (clock == supervisor::Clock::kReal ? "archive" : "archive-of-sandbox");
+        clock == supervisor::Clock::kReal
+            ? distribution.derived / ("archive-" + stamp_of(distribution.named_jars()))
+            : folder_for_supervised(distribution, "archive");
     if (distribution.java_release() >= 13) {
-        std::ignore = make_once(archive, [&](const std::filesystem::path& part) {
+        const auto made = make_once(archive, [&](const std::filesystem::path& part) {
             if (progress) progress("archiving the classes of Kafka once, for faster starts");
             return archive_classes(distribution, part, clock);
         });
+        if (!made && clock == supervisor::Clock::kVirtual) return sim::Failure(made.error());
     }
-    return archive / kArchiveOfClasses;
-}
-
-void Nodes::add_release(const std::string& name, const Distribution& distribution) {
-    releases_[name] =
-        jvm_for(distribution, folder_, archive_of(distribution, supervisor::Clock::kVirtual, {}),
-                supervisor::Clock::kVirtual);
+    return jvm_for(distribution, folder, archive / kArchiveOfClasses, clock);
 }
 
 void Nodes::set_release(const std::string& name_of_node, const std::string& name) {
@@ -164,7 +164,7 @@ sim::Result<void, std::string> Nodes::set_mode(const std::string& node, Metadata
 sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution& distribution,
                                                              const model::ClusterConfig& cluster,
                                                              const std::filesystem::path& folder,
-                                                             const std::filesystem::path& archive,
+                                                             const supervisor::Sandbox& jvm,
                                                              supervisor::Clock clock,
                                                              const KafkaPlan& kafka) {
     auto reserved = TRY(clock == supervisor::Clock::kReal ? Addresses::reserve(cluster)
@@ -182,8 +182,7 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
         if (done)
             done = os::write_whole_file(folder / (name + ".hosts"), addresses.hosts_file(name));
         if (done) done = os::write_whole_file(folder / (name + ".log"), "");
-        auto jvm = as_node(jvm_for(distribution, folder, archive, clock), folder, name);
-        nodes->processes_.emplace(name, NodeProcess::Setup{.jvm = std::move(jvm),
+        nodes->processes_.emplace(name, NodeProcess::Setup{.jvm = as_node(jvm, folder, name),
                                                            .data = folder / data_folder_of(name),
                                                            .format = format});
     };
@@ -204,7 +203,7 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
         const MetadataMode& mode = (nodes->modes_[node.name()] = {settings, first}).second;
         std::optional<FormattedDisk> disk;
         if (first == kKraft || kafka.migration_controllers)
-            disk = TRY(FormattedDisk::prepare(distribution, cluster, node, settings, folder,
+            disk = TRY(FormattedDisk::prepare(distribution, cluster, node, settings, folder, clock,
                                               kafka.voters));
         // With ZooKeeper, a broker formats its folders itself.
         add(node.name(), kafka.migration_controllers ? in_mode(settings, first) : settings,
@@ -230,8 +229,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
 sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
                                                       const std::filesystem::path& folder,
                                                       supervisor::Clock clock) {
-    const auto nodes =
-        TRY(make(distribution, model::ClusterConfig::combined(1), folder, "", clock));
+    const auto nodes = TRY(make(distribution, model::ClusterConfig::combined(1), folder,
+                                TRY(jvm_for(distribution, folder, "", clock)), clock));
     NodeProcess& jvm = nodes->node("broker-1");
     // There is no proxy, so the node must reach itself directly.
     const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";
@@ -242,9 +241,11 @@ sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distri
                 own.sleep(sim::Duration::seconds(10));
                 jvm.terminate();
             });
-            return jvm.run(fiber, supervisor);
+            return jvm.run(fiber, supervisor, false);
         };
-        return run_alone(nodes->addresses().folder(), start_and_stop, 128 + SIGTERM);
+        return run_alone(start_and_stop, 128 + SIGTERM).map_error([&](const std::string& why) {
+            return fmt::format("a first start of Kafka {}:\n{}", why, jvm.end_of_log());
+        });
     }
     TRY(jvm.start());
     await_jvm(jvm, [&] {

@@ -40,8 +40,12 @@ public:
     explicit NodeProcess(Setup setup) : setup_(std::move(setup)) {}
 
     /// Runs a JVM in virtual time on the disk of the fiber's host, and returns its exit status.
+    /// `has_disk_faults` says whether a fault may delay a read or make it fail.
     /// Fails: The operating system reports an error, or the new disk cannot be formatted.
-    sim::Result<int, std::string> run(sim::Fiber& fiber, supervisor::Supervisor& supervisor);
+    sim::Result<int, std::string> run(sim::Fiber& fiber, supervisor::Supervisor& supervisor,
+                                      bool has_disk_faults);
+    /// Replaces the data folder. A start does that by itself when it is necessary.
+    sim::Result<void, std::string> format_blank_disk();
     /// Replaces the command for later starts.
     void use(supervisor::Sandbox jvm) { next_jvm_ = std::move(jvm); }
     /// Makes the next JVM start with what the simulated disk has kept.
@@ -76,7 +80,6 @@ public:
 
 private:
     void signal(int number);
-    sim::Result<void, std::string> format_blank_disk();
 
     Setup setup_;
     std::optional<supervisor::Sandbox> next_jvm_;
@@ -84,6 +87,7 @@ private:
     std::optional<supervisor::Program> supervised_;
     bool needs_blank_disk_ = true;
     bool has_lost_power_ = false;
+    bool is_all_cached_ = true;  // False once a power loss has emptied the page cache.
     int disks_ = 0;
 };
 
@@ -95,19 +99,27 @@ public:
     /// of an earlier run in `folder`. The first call for a release or a set of features runs Java
     /// for a few seconds. Later calls use the cache.
     /// Fails: rejected_settings() is not empty, Kafka rejects the features, or a write fails.
+    /// The nodes run in virtual time if `supervised` is given, which is their JVM in `folder`.
     /// Requires: With virtual time, no simulation exists in this thread.
     static sim::Result<std::unique_ptr<Nodes>, std::string> prepare(
         const Distribution& distribution, const model::ClusterConfig& cluster,
         const std::filesystem::path& folder, const Progress& progress = {},
-        supervisor::Clock clock = supervisor::Clock::kReal, const KafkaPlan& kafka = {});
+        const KafkaPlan& kafka = {}, const std::optional<supervisor::Sandbox>& supervised = {});
+    /// Returns a JVM that starts afresh in `folder`, with an archive of a node's classes.
+    /// Fails: jvm_for() fails, or in virtual time, the node that writes the archive fails.
+    static sim::Result<supervisor::Sandbox, std::string> cold_jvm(
+        const Distribution& distribution, const std::filesystem::path& folder,
+        supervisor::Clock clock, const Progress& progress = {});
     ~Nodes() { stop(); }
 
     const std::filesystem::path& folder() const { return folder_; }
     const Addresses& addresses() const { return addresses_; }
     /// Requires: addresses() contains the node.
     NodeProcess& node(std::string_view name);
-    /// Prepares another release under a name. Requires: No simulation exists in this thread.
-    void add_release(const std::string& name, const Distribution& distribution);
+    /// Gives a name to the JVM of another release.
+    void add_release(const std::string& name, const supervisor::Sandbox& jvm) {
+        releases_[name] = jvm;
+    }
     /// Makes a node use such a release from its next start in virtual time.
     void set_release(const std::string& node, const std::string& name);
 
@@ -124,14 +136,10 @@ public:
 
 private:
     Nodes(Addresses addresses, std::filesystem::path folder);
-    /// Like prepare(). The JVMs use the class archive `archive`. If the path is empty, they write
-    /// an archive to `folder` instead.
     static sim::Result<std::unique_ptr<Nodes>, std::string> make(
         const Distribution& distribution, const model::ClusterConfig& cluster,
-        const std::filesystem::path& folder, const std::filesystem::path& archive,
+        const std::filesystem::path& folder, const supervisor::Sandbox& jvm,
         supervisor::Clock clock, const KafkaPlan& kafka = {});
-    static std::filesystem::path archive_of(const Distribution& distribution,
-                                            supervisor::Clock clock, const Progress& progress);
     static sim::Result<void, std::string> archive_classes(const Distribution& distribution,
                                                           const std::filesystem::path& folder,
                                                           supervisor::Clock clock);

@@ -16,6 +16,9 @@ namespace {
 /// The interval for checking whether a node has opened its port. The operating system does not
 /// report this, so the proxy has to poll. The interval does not delay any message.
 constexpr sim::Duration kClosedPortInterval = sim::Duration::milliseconds(20);
+/// Until the quorum has a leader, each node repeats its Fetch request without a pause. These
+/// requests would be a third of the work of a short run.
+constexpr sim::Duration kPauseBeforeFirstElection = sim::Duration::milliseconds(30);
 
 }  // namespace
 
@@ -89,10 +92,17 @@ void Proxy::accept_simulated(sim::Fiber& fiber, const std::string& node, Service
                 sim::Connection held = std::move(*connection);
                 RealSocket socket(loop_, own);
                 relay(relaying, socket, held, relayed_as(service, Relayed::kKafkaServer),
-                      {.rewrite_request = std::bind_front(lower_request_version, version_)});
+                      {.rewrite_request = std::bind_front(lower_request_version, version_),
+                       .delay_of = std::bind_front(&Proxy::delay_of, this)});
             });
         }
     }
+}
+
+sim::Duration Proxy::delay_of(const model::rpc::Message& response) const {
+    const bool is_in_vain = response.api == model::wire::ApiKey::kFetch &&
+                            response.error == model::wire::ErrorCode::kNotLeaderOrFollower;
+    return is_in_vain && !has_had_controller_ ? kPauseBeforeFirstElection : sim::Duration::zero();
 }
 
 }  // namespace assize::scenarios::real

@@ -46,15 +46,19 @@ public:
     /// Returns the last session that ZooKeeper has granted to a broker, or std::nullopt if there is
     /// none.
     std::optional<model::zookeeper::ConnectResponse> session_of(const std::string& broker) const;
+    /// Until this is called, the proxy delays the responses that say that there is no leader.
+    void on_first_controller() { has_had_controller_ = true; }
 
 private:
     Proxy(supervisor::EventLoop& loop, const Addresses& addresses)
         : loop_(loop), addresses_(addresses) {}
     void accept_simulated(sim::Fiber& fiber, const std::string& node, Service service);
+    sim::Duration delay_of(const model::rpc::Message& response) const;
 
     supervisor::EventLoop& loop_;
     const Addresses& addresses_;
     std::string version_;
+    bool has_had_controller_ = false;
     /// The ports to which each node connects. They are kept across restarts of the node.
     std::map<std::string, std::vector<std::pair<Service, std::shared_ptr<Exit>>>> exits_;
     std::map<std::string, model::zookeeper::ConnectResponse> sessions_;  // By broker.

@@ -113,6 +113,10 @@ struct RelayDirections {
                 message = messages.on_response(*frame, ErrorOfResponse::kRead);
             // The tap's events may trigger a fault, which must start before the request is sent.
             if (taps.on_request) fiber.sleep(sim::Duration::microseconds(1));
+            if (const auto delay =
+                    message && taps.delay_of ? taps.delay_of(*message) : sim::Duration::zero();
+                delay > sim::Duration::zero())
+                fiber.sleep(delay);
             const auto sent = connection.send(fiber, std::move(*frame));
             if (!sent) return sent.error();
             if (message) emit_sent(fiber.incarnation(), *message, *sent);

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "model/rpc/message_events.h"
 #include "scenarios/kafka/proxy/real_socket.h"
 #include "scenarios/kafka/traffic/frames.h"
 #include "sim/network/connection.h"
@@ -40,6 +41,8 @@ struct RelayTaps {
     std::function<OnResponse(const RequestFrame&)> on_request = {};
     /// May change a whole request before a Kafka server gets it.
     std::function<void(std::vector<std::byte>&)> rewrite_request = {};
+    /// Returns the time for which a message from the real process is held back.
+    std::function<sim::Duration(const model::rpc::Message&)> delay_of = {};
 };
 
 /// Relays bytes in both directions between a real node and a simulated connection, until both

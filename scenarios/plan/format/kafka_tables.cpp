@@ -13,6 +13,7 @@ namespace assize::scenarios::format {
 namespace {
 
 constexpr std::array kDefectWords{"none", "drops_acknowledgement", "repeats_acknowledgement"};
+constexpr std::array kJvmsWords{"warm", "cold"};
 
 void validate_node_of_release(ParseContext& context, const Entry& entry) {
     context.validate_later(entry.location, [name = entry.key](const Scenario& scenario) {
@@ -66,6 +67,8 @@ Fields<KafkaPlan> fields_of(TableOf<KafkaPlan>) {
         field<&K::migration_controllers,
               KnownNameCodec<validate_migration, NumberCodec<std::int32_t, 1, 5>>>(
             "migration_controllers", "the number of KRaft controllers to which 'migrate' moves"),
+        field<&K::jvms, WordCodec<Jvms, kJvmsWords>>(
+            "jvms", "whether real nodes and clients are copies of a warm JVM, or new processes"),
     };
 }
 

@@ -102,6 +102,9 @@ public:
     virtual KafkaOperations* operations() { return nullptr; }
     /// Returns true if the node is a running broker that has taken a log directory offline.
     virtual bool has_offline_directory(std::string_view) const { return false; }
+    /// Returns true if the partition's leader has reported that its high watermark has reached the
+    /// end of its log. The leaders are asked only after the first call.
+    virtual bool is_replicated(const model::TopicPartition&) { return true; }
     /// Adds the offsets, topic settings, groups and transactions of a served cluster.
     virtual void add_details(monitor::ClusterStatus&) const {}
     /// Reports what the nodes' files show at the end of a complete run, and returns notes for

@@ -105,6 +105,10 @@ std::string attempt_name(std::size_t number) {
     return fmt::format("attempt-{}", number);
 }
 
+std::string cold_attempt_name(std::int64_t number) {
+    return fmt::format("cold-{}", number);
+}
+
 /// Prints a progress message to standard error immediately, because the next attempt can take
 /// minutes.
 void say(const CommonOptions& common, const std::string& text) {
@@ -207,9 +211,15 @@ sim::Result<void, LoadError> find_real_parts(Confirmation& all, const ConfirmOpt
             fmt::format("The model's clients are used, because {}.", rejections.front().message);
     }
     all.kafka = TRY(find_kafka(all.on, plan, common));
-    if (!plan.clients) return {};
-    all.clients = *plan.clients;
-    all.clients_version = TRY(find_kafka(all.clients, plan, common, true)).version;
+    if (plan.clients) {
+        all.clients = *plan.clients;
+        all.clients_version = TRY(find_kafka(all.clients, plan, common, true)).version;
+    }
+    if (all.clock == supervisor::Clock::kReal) return {};
+    plan.on = all.on;
+    TRY(prepare_jvms(plan, common));
+    all.adaptation.plan.kafka.jvms = plan.kafka.jvms;
+    if (all.adaptation.control) all.adaptation.control->plan.kafka.jvms = plan.kafka.jvms;
     return {};
 }
 
@@ -223,6 +233,8 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
     for (const char* name : kReportFiles) remove(name);
     for (const char* name : {"model", kControlName, kControlPlanFile}) remove(name);
     for (std::size_t number = 1; number <= kMaxAttempts; ++number) remove(attempt_name(number));
+    for (std::int64_t number = 1; number <= ColdRuns::kSeeds; ++number)
+        remove(cold_attempt_name(number));
     if (error) {
         return sim::Failure(
             fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));
@@ -274,6 +286,30 @@ sim::Result<void, std::string> run_attempts(Confirmation& all, const ConfirmOpti
     for (std::size_t i = all.attempts.size(); i < runs.size(); ++i)
         std::filesystem::remove_all(runs[i].folder, ignored);
     return done;
+}
+
+sim::Result<void, std::string> run_on_cold_jvms(Confirmation& all, const ConfirmOptions& options,
+                                                const CommonOptions& common) {
+    if (!all.shown() || !all.shown()->run->summary.target->has_warm_jvms ||
+        !all.adaptation.anomaly.not_guaranteed.empty())
+        return {};
+    const std::uint64_t first_seed = all.shown()->seed;
+    std::vector<ChildRun> runs;
+    for (std::uint64_t i = 0; std::cmp_less(i, ColdRuns::kSeeds); ++i) {
+        runs.push_back(child_on_kafka(all, cold_attempt_name(std::ssize(runs) + 1), kPlanFile,
+                                      first_seed + i));
+        runs.back().arguments.emplace_back("--set=kafka.jvms=cold");
+    }
+    ColdRuns& cold = all.cold_runs.emplace();
+    return run_children(runs, options.jobs, common, [&](std::size_t i, int status) {
+        KafkaRun& run = all.cold_attempts.emplace_back(judge_kafka_run(
+            runs[i].folder, first_seed + i, status, all.adaptation.anomaly, &all.model));
+        run.run.reset();
+        say(common, fmt::format("{}: {}", run.name, result_in_words(run)));
+        if (run.ending != KafkaRun::Ending::kNoVerdict) ++cold.ended;
+        if (run.ending == KafkaRun::Ending::kShown) cold.seed = run.seed;
+        return !cold.seed;
+    });
 }
 
 sim::Result<void, std::string> run_control(Confirmation& all, const CommonOptions& common) {
@@ -349,6 +385,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
         return print_error(ExitCode::kInterrupted, "interrupted");
     if (done) done = run_attempts(all, options, common);
     if (done) done = run_control(all, common);
+    if (done) done = run_on_cold_jvms(all, options, common);
     if (!done) return print_error_lines(ExitCode::kCannotWrite, done.error());
     if (all.shown() && all.adaptation.shown > 0) {
         say(common, "Asking the model which faults and settings are required.");

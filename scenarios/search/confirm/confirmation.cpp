@@ -46,6 +46,7 @@ void add_attempts(Document& page, const Confirmation& all) {
         logs.push_back({{nodes, nodes}, fmt::format("{}", fmt::join(real_run.hints, ". "))});
     };
     for (const KafkaRun& attempt : all.attempts) add(attempt);
+    for (const KafkaRun& attempt : all.cold_attempts) add(attempt);
     if (all.control) add(*all.control);
     const std::string model = std::filesystem::path(all.model.folder).filename().string();
     results.push_back(
@@ -192,6 +193,8 @@ std::string Confirmation::json() const {
     for (const KafkaRun& each : attempts) all.push_back(json_of_kafka_run(each));
     Json of_control = control ? json_of_kafka_run(*control) : Json();
     if (control) of_control["without"] = adaptation.control->without;
+    Json cold = cold_runs ? Json::array() : Json();
+    for (const KafkaRun& each : cold_attempts) cold.push_back(json_of_kafka_run(each));
     const std::string& not_guaranteed = adaptation.anomaly.not_guaranteed;
     const Json document{{"schema", 1},
                         {"scenario", adaptation.plan.scenario},
@@ -208,6 +211,7 @@ std::string Confirmation::json() const {
                         {"model", {{"seeds", kRehearsals}, {"shown", adaptation.shown}}},
                         {"shown", count(KafkaRun::Ending::kShown)},
                         {"attempts", all},
+                        {"cold_attempts", cold},
                         {"control", of_control},
                         {"versions",
                          {{"kafka", kafka.version},
@@ -235,15 +239,20 @@ Document confirm_document(const Confirmation& all, Document::Level evidence) {
     const std::string guarantee = all.guarantee_in_words();
     std::string label(all.result());
     for (char& each : label) each = static_cast<char>(std::toupper(each));
-    Document page(
-        shown && guarantee.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure,
-        label, all.attempts_in_words());
+    const bool needs_warm_jvms = all.cold_runs && !all.cold_runs->seed;
+    Document page(shown && guarantee.empty() && !all.is_control_affected() && !needs_warm_jvms
+                      ? Tone::kBad
+                      : Tone::kUnsure,
+                  label, all.attempts_in_words());
     const auto tell = [&](bool is_warning, const std::string& sentence) {
         page.paragraph(sentence + ".", is_warning ? std::optional(Tone::kUnsure) : std::nullopt);
     };
     page.paragraph("Scenario: " + (adaptation.plan.title.empty() ? adaptation.plan.scenario
                                                                  : adaptation.plan.title));
     if (shown) page.paragraph(reports::as_sentence(shown->summary));
+    if (all.cold_runs)
+        page.paragraph(in_words(*all.cold_runs),
+                       needs_warm_jvms ? std::optional(Tone::kUnsure) : std::nullopt);
     tell(all.lacks_java_client(), all.clients_in_words());
     page.paragraph(all.fallback);
     if (shown && !shown->is_replayable())

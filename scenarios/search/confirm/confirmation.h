@@ -9,6 +9,7 @@
 #include "reports/document/document.h"
 #include "scenarios/kafka/nodes/distribution.h"
 #include "scenarios/launch/saved_run.h"
+#include "scenarios/search/batch/cold_runs.h"
 #include "scenarios/search/confirm/adaptation.h"
 #include "scenarios/search/confirm/kafka_run.h"
 #include "sim/result.h"
@@ -34,6 +35,9 @@ struct Confirmation {
     /// attempt that example() returns keeps its KafkaRun::run.
     std::vector<KafkaRun> attempts = {};
     std::optional<KafkaRun> control = {};  // Empty until the control run has ended.
+    /// Set if an attempt on warm JVMs shows an anomaly that Kafka's guarantees do not allow.
+    std::optional<ColdRuns> cold_runs = {};
+    std::vector<KafkaRun> cold_attempts = {};
     /// The result of conditions_of(). Empty unless both an attempt and the model show the anomaly.
     std::optional<std::vector<Condition>> conditions = {};
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenarios/kafka/real_run.h"
 #include "scenarios/kafka/rejections.h"
 #include "sim/native/supervisor/sandbox.h"
 
@@ -49,6 +50,13 @@ supervisor::Clock choose_clock(bool real_time) {
     return supervisor::Clock::kReal;
 }
 
+sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& common) {
+    const auto note = real::choose_jvms(plan, std::bind_front(say_step, common));
+    if (!note) return sim::Failure(LoadError{ExitCode::kUnavailable, note.error()});
+    if (!note->empty()) fmt::print(stderr, "assize: {}\n", *note);
+    return {};
+}
+
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common) {
     if (const auto obstacle = plan.clients ? supervisor::find_obstacle() : std::nullopt)
@@ -64,6 +72,8 @@ sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const
     if (plan.clients)
         parts.push_back("the Java clients " +
                         TRY(find_kafka(*plan.clients, plan, common, true)).version);
+    if (real_time) plan.kafka.jvms.reset();
+    if (!real_time) TRY(prepare_jvms(plan, common));
     say_step(common, fmt::format("starting {} in {} time", fmt::join(parts, " and "),
                                  real_time ? "real" : "virtual"));
     return {};

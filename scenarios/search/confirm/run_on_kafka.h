@@ -23,6 +23,9 @@ sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Pla
 /// reason and returns Clock::kReal.
 supervisor::Clock choose_clock(bool real_time);
 
+/// Calls real::choose_jvms(), and prints its progress and its note.
+sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& common);
+
 /// See PrepareRealRun.
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common);

@@ -10,6 +10,7 @@
 #include "scenarios/plan/permissions.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 #include "sim/running_hash.h"
 
@@ -222,6 +223,14 @@ void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string&
     } else {
         result_.errors.push_back(corpus_entry.error());
     }
+}
+
+void Findings::keep_cold_plan(FailureKind& kind, const Plan& plan) {
+    if (kind.plan_file.empty()) return;
+    const std::string file = kind.plan_file + ".cold";
+    const auto written = os::write_whole_file(file, to_toml(plan, Defaults::kOmitted));
+    if (written) kind.cold_plan_file = file;
+    if (!written) result_.errors.push_back(written.error());
 }
 
 void Findings::add_shrunk(std::size_t index, Shrunk shrunk) {

@@ -23,6 +23,9 @@ public:
                         const Outcome& second);
     /// Replaces the plan of a kind of failure with a smaller plan.
     void add_shrunk(std::size_t kind, Shrunk shrunk);
+    /// Saves the plan with which the failure occurs on cold JVMs, beside the failure's own plan.
+    /// Its name does not end with ".toml", so that later hunts do not replay it.
+    void keep_cold_plan(FailureKind& kind, const Plan& plan);
 
     HuntResult& result() { return result_; }
     const HuntResult& result() const { return result_; }

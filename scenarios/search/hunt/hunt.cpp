@@ -114,6 +114,7 @@ private:
     bool deserves_second_run(std::uint64_t job, const Outcome& outcome) const;
     bool has_losses_to_explain() const;
     void explain_losses();
+    void repeat_on_cold_jvms(FailureKind& kind);
     void shrink_all();
     std::int64_t seconds_to_shrink(std::size_t kinds) const;
 
@@ -136,6 +137,7 @@ private:
 HuntResult Hunt::go() {
     search();
     if (has_losses_to_explain() && !is_interrupted()) explain_losses();
+    for (FailureKind& each : findings_.result().kinds) repeat_on_cold_jvms(each);
     if (options_.shrink && !is_interrupted()) shrink_all();
     findings_.result().wall_ns = stopwatch_.elapsed_ns();
     findings_.result().parts.front().has_ended = true;
@@ -237,6 +239,30 @@ void Hunt::explain_losses() {
 bool can_shrink(const FailureKind& kind) {
     return !kind.was_known && kind.failure.property != kDeterminismProperty &&
            !kind.failure.signature.ends_with(kNotAsExpected);
+}
+
+void Hunt::repeat_on_cold_jvms(FailureKind& kind) {
+    if (!options_.has_real_processes || !can_shrink(kind) ||
+        !kind.failure.why_not_guaranteed.empty() ||
+        findings_.plan_of(kind).kafka.jvms != Jvms::kWarm)
+        return;
+    const auto cold_plan = [plan = findings_.plan_of(kind)](std::uint64_t offset) {
+        Plan cold = plan;
+        cold.kafka.jvms = Jvms::kCold;
+        cold.seed += offset;
+        return cold;
+    };
+    ColdRuns& runs = kind.cold_runs.emplace();
+    const auto is_late = [this] { return is_interrupted() || is_over(kSearchPart); };
+    run_plans(ColdRuns::kSeeds, cold_plan, {options_.workers, options_.of_run, is_late},
+              [&](std::size_t offset, const Outcome& outcome) -> std::size_t {
+                  runs.ended += outcome.has_verdict() ? 1 : 0;
+                  if (!runs.seed &&
+                      sim::find_by(outcome.failures, kind.failure.property, &Failure::property))
+                      runs.seed = cold_plan(offset).seed;
+                  return runs.seed ? 0 : ColdRuns::kSeeds;
+              });
+    if (runs.seed) findings_.keep_cold_plan(kind, cold_plan(*runs.seed - cold_plan(0).seed));
 }
 
 void Hunt::shrink_all() {

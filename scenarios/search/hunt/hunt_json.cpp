@@ -25,6 +25,11 @@ constexpr double kNsInSecond = 1e9;
 // These functions must not be in an anonymous namespace, because JsonMembers finds them by
 // argument-dependent lookup.
 
+static void members(JsonMembers& json, ColdRuns& runs) {
+    json.required("runs", runs.ended);
+    json.if_any("seed", runs.seed);
+}
+
 static void members(JsonMembers& json, FailureKind& kind) {
     members(json, kind.failure);
     json.required("runs", kind.runs);
@@ -42,6 +47,8 @@ static void members(JsonMembers& json, FailureKind& kind) {
     json.optional("first_run", kind.first_run);
     json.optional("fault_lines", kind.fault_lines);
     if (json.is_reading() || !kind.hint.empty()) json.optional("hint", kind.hint);
+    json.if_any("cold_jvms", kind.cold_runs);
+    json.optional("cold_plan", kind.cold_plan_file, !kind.cold_plan_file.empty());
     if (!json.is_reading() && kind.run_folder.empty()) return;
     json.optional("run", kind.run_folder);
     json.optional("replay", kind.replay);

@@ -233,6 +233,10 @@ private:
             add_evidence(kind);
         }
         document_.paragraph(kind.hint);
+        if (kind.cold_runs) document_.paragraph(in_words(*kind.cold_runs));
+        if (!kind.cold_plan_file.empty())
+            document_.code("On cold JVMs",
+                           "assize replay " + reports::for_shell(kind.cold_plan_file));
         if (kind.was_known) document_.paragraph("The corpus had this failure before the hunt.");
         if (!kind.open_plan.empty()) {
             document_.paragraph(fmt::format(

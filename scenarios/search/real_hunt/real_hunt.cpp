@@ -15,11 +15,14 @@
 #include "scenarios/search/confirm/plan_changes.h"
 #include "scenarios/search/confirm/run_on_kafka.h"
 #include "scenarios/search/real_hunt/screening.h"
+#include "sim/native/os/machine_state.h"
 #include "sim/native/os/stopwatch.h"
 #include "sim/native/supervisor/sandbox.h"
 
 namespace assize::scenarios {
 namespace {
+
+constexpr std::int64_t kMemoryOfWorker = std::int64_t{4} << 30;  // With all its JVMs.
 
 Plan twin_with_bug(const Plan& plan, const RealParts& parts) {
     Plan twin = simulated_twin_of(plan, parts.nodes_version);
@@ -57,9 +60,11 @@ struct ScreenedSource {
         std::string rejection;
         const std::vector<Plan> plans = candidates(seed, rejection);
         const auto twin = [&](std::uint64_t i) { return twin_with_bug(plans[i], parts); };
-        // The model runs in another process, because it may crash.
+        // The model runs in another process, because it may crash. The limit on events ends a long
+        // run. A limit in real time would let the load of the machine choose the plan.
+        constexpr int kNeverReached = 86'400;
         std::vector<Outcome> outcomes(plans.size());
-        run_plans(plans.size(), twin, {.limits = limits},
+        run_plans(plans.size(), twin, {.limits = limits, .wall_seconds = kNeverReached},
                   [&](std::size_t i, const Outcome& outcome) {
                       outcomes[i] = outcome;
                       return plans.size();
@@ -125,6 +130,7 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
         Plan& step = steps.emplace_back(so_far.plan);
         step.on = plan.on;
         step.clients = plan.clients;
+        step.kafka.jvms = plan.kafka.jvms;
         step.cluster.bug = plan.cluster.bug;
         step.cluster.features = plan.cluster.features;
     };
@@ -186,6 +192,14 @@ sim::Result<RealParts, LoadError> find_releases(const HuntSettings& settings, co
         return sim::Failure(LoadError{ExitCode::kUnavailable,
                                       "this hunt needs virtual time, but Assize " + *obstacle});
     }
+    // The warm-up must not count against the time limit of the first runs.
+    Plan smallest{.scenario = "",
+                  .on = parts.on,
+                  .clients = parts.clients,
+                  .cluster = model::ClusterConfig::combined(1)};
+    smallest.kafka.jvms = first.kafka.jvms;
+    TRY(prepare_jvms(smallest, common));
+    parts.jvms = smallest.kafka.jvms;
     return parts;
 }
 
@@ -232,6 +246,10 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
     };
     if (!settings.systematic) options.source.reproduce = hunts_of_one_run(options);
     options.has_real_processes = true;
+    if (settings.workers.empty()) {
+        options.workers = static_cast<int>(std::clamp<std::int64_t>(
+            os::available_memory_bytes() / kMemoryOfWorker, 1, options.workers));
+    }
     options.of_run.compares = settings.compare;
     options.wall_seconds_of_run += settings.screen;
     const std::string version = parts.nodes_version;

@@ -33,7 +33,10 @@ std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
         return kind == "crash" || kind == "power_loss" || kind == "shut_down" || kind == "wipe";
     });
     const std::int64_t seconds = outcome.stats.virtual_time / sim::Duration::seconds(1);
-    return 2500 * (jvms + restarts) + 15 * outcome.stats.records_acked + 30 * jvms * seconds + 1;
+    const auto [of_start, of_record] =
+        plan.kafka.jvms == Jvms::kWarm ? std::pair(500, 6) : std::pair(2500, 15);
+    return of_start * (jvms + restarts) + of_record * outcome.stats.records_acked +
+           30 * jvms * seconds + 1;
 }
 
 }  // namespace
@@ -41,6 +44,7 @@ std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
 std::string fit_to(const RealParts& parts, Plan& plan) {
     plan.on = parts.on;
     plan.clients = parts.clients;
+    if (!plan.kafka.jvms) plan.kafka.jvms = parts.jvms;
     if (plan.on) {
         if (parts.bug) plan.cluster.bug.reset();
         std::erase_if(plan.faults, [&](const FaultPlan& fault) {

@@ -22,6 +22,7 @@ struct RealParts {
     /// A bug that the real nodes are thought to have. It is planted only in the model's runs that
     /// choose and shrink the plans.
     std::optional<model::PlantedBug> bug = std::nullopt;
+    std::optional<Jvms> jvms = std::nullopt;  // For the plans that have not chosen.
 };
 
 /// Makes the plan run on `parts`. Removes the random faults that these do not support, and replaces

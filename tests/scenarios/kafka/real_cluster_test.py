@@ -124,10 +124,14 @@ class RealClusterTest(unittest.TestCase):
             for = "100ms"''').communicate()
         self.assertEqual(re.findall("starts with (.*)", self.log()), ["an empty disk"] * 2)
 
-    def test_a_node_that_does_not_start_shows_the_end_of_its_log(self):
+    def test_a_node_that_does_not_start_shows_its_log_and_keeps_the_earlier_run(self):
+        earlier = self.folder / "out/plan-1-kafka/verdict.json"
+        earlier.parent.mkdir(parents=True)
+        earlier.write_text("an earlier result")
         self.environment["STAND_IN_FAILURE"] = "the heap is too small"
         run = self.start("")
         said = "".join(run.communicate())
+        self.assertEqual((earlier.parent / "earlier/verdict.json").read_text(), "an earlier result")
         self.assertNotIn(run.returncode, (0, 1))
         self.assertIn("broker-1 ended by itself with status 1", said)
         self.assertIn("the heap is too small", said)

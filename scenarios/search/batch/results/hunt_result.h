@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/story/story.h"
+#include "scenarios/search/batch/cold_runs.h"
 #include "scenarios/search/batch/outcome.h"
 #include "scenarios/search/batch/results/case_results.h"
 #include "scenarios/search/batch/shard.h"
@@ -68,6 +69,10 @@ struct FailureKind {
     std::vector<std::string> fault_lines = {};
     /// The model's result for the plan. Set only for a violation on real processes.
     std::string hint = {};
+    /// Set if the failure was found on warm JVMs, and Kafka's guarantees do not allow it. The runs
+    /// use the plan before it was shrunk, which depends less on timing.
+    std::optional<ColdRuns> cold_runs = std::nullopt;
+    std::string cold_plan_file = {};  // The plan of the cold run that has the failure too.
     // The following four members are used only when the hunt tests a real application.
     std::string run_folder = {};    // The folder of one application run in which the plan failed.
     std::string replay = {};        // The command that exactly repeats the run in `run_folder`.

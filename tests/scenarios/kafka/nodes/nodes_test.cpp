@@ -123,6 +123,39 @@ TEST_F(NodesWithFakeJava, a_distribution_has_the_version_of_its_broker_jar) {
     }
 }
 
+TEST_F(NodesWithFakeJava, the_cache_of_a_release_follows_from_the_content_of_its_jars) {
+    const auto cache_of = [&](const char* folder) {
+        return find_distribution({.folder = root_ / folder}, one_node()).value().derived;
+    };
+    const auto first = cache_of("kafka");
+    std::filesystem::copy(root_ / "kafka", root_ / "moved",
+                          std::filesystem::copy_options::recursive);
+    EXPECT_EQ(cache_of("moved"), first);
+    const auto jar =
+        find_distribution({.folder = root_ / "moved"}, one_node()).value().jars.front();
+    const auto date = std::filesystem::last_write_time(jar);
+    EXPECT_TRUE(os::write_whole_file(jar, "another build"));
+    std::filesystem::last_write_time(jar, date);
+    EXPECT_NE(cache_of("moved"), first);
+}
+
+TEST_F(NodesWithFakeJava, the_fingerprint_of_a_jdk_ignores_comments_and_unused_files) {
+    const auto sums_with = [&](const char* file, const char* text) {
+        EXPECT_TRUE(os::write_whole_file(root_ / "jdk" / file, text));
+        return find_jdk(root_ / "jdk/bin/java").value_or(Jdk()).sums;
+    };
+    EXPECT_TRUE(sums_with("bin/java", "").empty());
+    sums_with("lib/modules", "classes");
+    const char* settings = "conf/security/java.security";
+    auto first = sums_with(settings, "# A comment.\n\na=1\n");
+    EXPECT_EQ(sums_with(settings, "a=1\n"), first);
+    EXPECT_EQ(sums_with("lib/security/cacerts", "new certificates"), first);
+    auto changed = sums_with(settings, "a=2\n");
+    EXPECT_NE(changed["jdk_settings"], first["jdk_settings"]);
+    EXPECT_EQ(changed["jdk"], first["jdk"]);
+    EXPECT_NE(sums_with("lib/modules", "patched")["jdk"], first["jdk"]);
+}
+
 TEST_F(NodesWithFakeJava, two_versions_of_one_jar_of_kafka_are_rejected) {
     for (const char* name : {"kafka-storage-4.4.0.jar", "kafka-storage-api-4.4.0.jar"})
         EXPECT_TRUE(os::write_whole_file(root_ / "kafka/libs" / name, ""));

@@ -1,0 +1,25 @@
+#pragma once
+
+// A warm JVM has already run a cluster and its clients, so their classes are loaded and their code
+// is compiled. It is saved as an image in the cache, and each node and each Java client of a run is
+// a copy of it. See docs/adr/0033.
+
+#include <filesystem>
+#include <string>
+
+#include "scenarios/kafka/nodes/distribution.h"
+#include "sim/native/supervisor/sandbox.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::real {
+
+/// Returns a copy of the warm JVM that runs in `folder`, for with_main_class(). The first call for
+/// a release warms the JVM up, which takes a minute or two.
+/// Fails: There is no Java compiler, the warm-up does not suit the release, or the kernel cannot
+/// save or restore a process.
+/// Requires: No simulation exists in this thread.
+sim::Result<supervisor::Sandbox, std::string> warm_jvm(const Distribution& distribution,
+                                                       const std::filesystem::path& folder,
+                                                       const Progress& progress = {});
+
+}  // namespace assize::scenarios::real

@@ -44,10 +44,12 @@ assize_precompile(
   scenarios/run/run_folder.h)
 
 # The cache keeps what supervised JVMs have written for each state of this code (docs/adr/0033).
-assize_files(supervisor .cpp ../sim/native/supervisor kafka/nodes kafka/warm
-             kafka/clients/driver_jar.cpp)
-assize_files(drivers .java kafka/clients kafka/warm)
-list(APPEND supervisor ${drivers})
+set(folders ../sim kafka/clients kafka/nodes kafka/warm)
+set(supervisor "")
+foreach(suffix IN ITEMS .cpp .h .java)
+  assize_files(files ${suffix} ${folders})
+  list(APPEND supervisor ${files})
+endforeach()
 set(sum "${PROJECT_BINARY_DIR}/generated/scenarios/kafka/nodes/sum_of_supervisor.inc")
 add_custom_command(
   OUTPUT "${sum}"

@@ -252,7 +252,7 @@ void RealRun::add_findings(RunResult& result) {
     if (target_.has_warm_jvms && std::ranges::any_of(result.verdict.properties, is_unexplained)) {
         result.notes.emplace_back(
             "the JVMs were copies of a warm one. Before you report a bug of Kafka, repeat the "
-            "failure on cold JVMs, with --set kafka.jvms=cold and several seeds");
+            "failure on cold JVMs, with `assize run PLAN --set kafka.jvms=cold` and several seeds");
     }
     std::ranges::copy(supervisor_->unsupported, std::back_inserter(result.notes));
     if (!supervisor_->calls.close())
@@ -271,8 +271,8 @@ sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& pr
     const auto warm = warm_up_all(plan, progress);
     if (!warm && jvms) {
         return sim::Failure(
-            fmt::format("the plan needs warm JVMs, but {}\nFor another run on cold JVMs, add "
-                        "--set kafka.jvms=cold",
+            fmt::format("the plan needs warm JVMs, but {}\nFor another run on cold JVMs, use "
+                        "`assize run PLAN --set kafka.jvms=cold`",
                         warm.error()));
     }
     jvms = warm ? Jvms::kWarm : Jvms::kCold;

@@ -33,9 +33,13 @@ constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[]
     {".edn", "check"},
     {".jsonl", "check"}};
 
+struct ChosenSwarm : SwarmSettings {
+    std::optional<Jvms> jvms = std::nullopt;  // It does not influence the draw.
+};
+
 /// Applies a setting such as "phases.faults=20s" or "features.bad_disks=40%". If the setting is
 /// invalid, returns a message that says what was expected.
-std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
+std::optional<std::string> apply_setting(std::string_view setting, ChosenSwarm& swarm) {
     constexpr std::string_view kFeature = "features.";
     const std::string_view key = setting.substr(0, setting.find('='));
     const std::string_view value = setting.substr(std::min(key.size() + 1, setting.size()));
@@ -59,9 +63,15 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
         swarm.first_broker_id = value == "0" ? 0 : 1;
         return std::nullopt;
     }
+    if (key == "kafka.jvms") {
+        if (value != "warm" && value != "cold") return "expected warm or cold";
+        swarm.jvms = value == "warm" ? Jvms::kWarm : Jvms::kCold;
+        return std::nullopt;
+    }
     if (!key.starts_with(kFeature)) {
         return "the swarm is drawn, and takes only phases.faults, cluster.zookeepers, "
-               "cluster.first_broker_id and features.NAME; other settings need a scenario";
+               "cluster.first_broker_id, kafka.jvms and features.NAME; other settings need a "
+               "scenario";
     }
     const std::string_view name = key.substr(kFeature.size());
     if (const auto names = feature_names(); !sim::contains(names, name)) {
@@ -123,7 +133,7 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
     if (choice.broker_config) {
         return sim::Failure(bad_usage("--broker-config needs a scenario: the swarm is drawn"));
     }
-    SwarmSettings swarm{.bug = choice.bug};
+    ChosenSwarm swarm{{.bug = choice.bug}};
     for (const std::string& setting : choice.settings) {
         if (const auto expected = apply_setting(setting, swarm)) {
             Secrets secrets;
@@ -131,7 +141,9 @@ sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice) {
             return sim::Failure(bad_usage(fmt::format("--set {}: {}", shown, *expected)));
         }
     }
-    return with_bug(draw_plan(choice.seed.value_or(1), swarm), choice.bug);
+    Plan plan = draw_plan(choice.seed.value_or(1), swarm);
+    plan.kafka.jvms = swarm.jvms;
+    return with_bug(std::move(plan), choice.bug);
 }
 
 sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug) {

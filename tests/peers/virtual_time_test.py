@@ -131,6 +131,15 @@ class VirtualTimeTest(unittest.TestCase):
                           (self.folder / verdict["folder"] / "plan.toml").read_text())
             self.assertEqual(self.assize("replay", verdict["folder"]).returncode, 0)
 
+    def test_a_disk_fault_that_hits_nothing_does_not_change_the_calls(self):
+        def first_calls(faults: str) -> list[bytes]:
+            calls = self.folder / self.verdict(faults)["folder"] / "nodes/calls.gz"
+            return [line for line in gzip.decompress(calls.read_bytes()).splitlines()
+                    if int(line.split()[0]) < 4e9]
+        self.assertEqual(first_calls(""), first_calls(
+            '[[fault]]\nat = "3s"\nfor = "1s"\ndisk = { target = "broker-1", operation = "sync", '
+            'effect = "slow", by = "1ms" }\n'))
+
     def test_a_run_ends_as_soon_as_unreplicated_records_are_replicated(self):
         verdict = self.verdict("", "--set", "producer.0.config.acks=1", "--set",
                                'cluster.config."replica.lag.time.max.ms"=30000')

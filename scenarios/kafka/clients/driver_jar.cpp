@@ -64,7 +64,7 @@ std::map<std::string, std::string_view> sources_of_driver(const Distribution& cl
 
 sim::Result<supervisor::Sandbox, std::string> prepare_driver(const Distribution& clients,
                                                              const std::filesystem::path& folder) {
-    const std::filesystem::path cache = folder_for_supervised(clients, "driver");
+    const std::filesystem::path cache = clients.derived / "driver";
     TRY(make_once(cache, std::bind_front(build_driver, clients)));
     return jvm_of_driver(clients, folder, cache / kArchiveOfClasses, cache);
 }

@@ -35,6 +35,12 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
     const auto done = clock == supervisor::Clock::kVirtual
                           ? run_alone(jvm)
                           : run_to_end(jvm.command, logging_to(jvm.output));
+    // Kafka lets only the owner read a snapshot, but several users may share the cache.
+    std::error_code ignored;
+    for (const auto& each : std::filesystem::recursive_directory_iterator(folder, ignored))
+        std::filesystem::permissions(
+            each, std::filesystem::perms::group_read | std::filesystem::perms::others_read,
+            std::filesystem::perm_options::add, ignored);
     if (done) return done;
     if (done.error().find("ClassNotFoundException") != std::string::npos) {
         return sim::Failure(fmt::format("a jar in `{}` is missing or damaged:\n{}",
@@ -93,10 +99,9 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
         std::vector<std::string> options = feature_arguments(cluster, distribution);
         if (!option.empty()) options.push_back(option);
         const std::uint64_t hash = sim::hash_with_seed(fmt::to_string(fmt::join(options, " ")), 0);
-        const std::string name = fmt::format("{}-{}-{:016x}", role, of_tool["node.id"], hash);
-        const auto cached = clock == supervisor::Clock::kVirtual
-                                ? folder_for_supervised(distribution, name)
-                                : distribution.derived / name;
+        const auto cached = distribution.derived /
+                            fmt::format("{}-{}-{:016x}{}", role, of_tool["node.id"], hash,
+                                        clock == supervisor::Clock::kVirtual ? "-of-sandbox" : "");
         TRY(make_once(cached,
                       std::bind_front(run_storage_tool, distribution, clock, of_tool, options)));
         return cached / "disk";

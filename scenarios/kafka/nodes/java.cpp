@@ -15,9 +15,6 @@ namespace assize::scenarios::real {
 
 namespace {
 
-constexpr std::string_view kSumOfSupervisor =
-#include "scenarios/kafka/nodes/sum_of_supervisor.inc"
-    ;
 constexpr const char* kCopiedJars = "jars";
 
 constexpr std::array kOptionsInVirtualTime{
@@ -121,11 +118,6 @@ supervisor::Sandbox with_main_class(supervisor::Sandbox jvm, const std::filesyst
         jvm.texts["arguments"] = fmt::to_string(fmt::join(main, "\n"));
     }
     return jvm;
-}
-
-std::filesystem::path folder_for_supervised(const Distribution& distribution,
-                                            std::string_view name) {
-    return distribution.derived / fmt::format("{}-{:.16}", name, kSumOfSupervisor);
 }
 
 sim::Result<void, std::string> run_alone(const SupervisedBody& body, int expected,

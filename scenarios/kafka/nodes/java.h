@@ -43,11 +43,6 @@ inline constexpr const char* kNoArchive = "/dev/null/none";
 supervisor::Sandbox with_main_class(supervisor::Sandbox jvm, const std::filesystem::path& folder,
                                     const std::string& name, const std::vector<std::string>& main);
 
-/// Returns the cache folder for files that a supervised JVM writes. They are inputs of later runs,
-/// so the name also depends on the code of Assize that influences them.
-std::filesystem::path folder_for_supervised(const Distribution& distribution,
-                                            std::string_view name);
-
 /// Runs a program, and returns its exit status (see supervisor::Program::run()).
 using SupervisedBody =
     std::function<sim::Result<int, std::string>(sim::Fiber&, supervisor::Supervisor&)>;

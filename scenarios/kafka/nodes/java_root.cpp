@@ -13,6 +13,11 @@ namespace assize::scenarios::real {
 
 namespace {
 
+/// The sum of the sources of Assize that influence what a supervised JVM writes to the cache.
+constexpr const char* kSumOfSupervisor =
+#include "scenarios/kafka/nodes/sum_of_supervisor.inc"
+    ;
+
 // These lists leave out the files for desktops and for certificates, which other packages change.
 // They also leave out the JDK's class archive, which Debian generates on each machine.
 constexpr std::string_view kFilesOfJdk =
@@ -96,7 +101,9 @@ std::optional<Jdk> find_jdk(const std::filesystem::path& java) {
                 {"jdk_settings", sum_of_texts(jdk.texts)},
                 {"system_libraries", sum_of(libraries)}};
     jdk.files.merge(libraries);
-    jdk.root = cache_folder() / fmt::format("java-{}-{:.16}", jdk.version, sum_of_texts(jdk.sums));
+    jdk.root =
+        cache_folder() / fmt::format("java-{}-{:.16}", jdk.version,
+                                     sha256_in_hex(sum_of_texts(jdk.sums) + kSumOfSupervisor));
     return jdk;
 }
 

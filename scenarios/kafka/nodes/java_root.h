@@ -23,7 +23,9 @@ struct Jdk {
     std::map<std::string, std::string> texts;
     /// The SHA-256 sums of the "jdk", the "jdk_settings" and the "system_libraries".
     std::map<std::string, std::string> sums;
-    std::filesystem::path root;  // A folder in the cache, which may not exist yet.
+    /// A folder in the cache, which may not exist yet. Its name follows from `sums`, and from the
+    /// sources of the supervisor.
+    std::filesystem::path root;
 };
 
 /// Returns std::nullopt unless `java` is the launcher of a JDK or JRE, or a link to one.

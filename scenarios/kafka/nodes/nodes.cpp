@@ -72,7 +72,8 @@ sim::Result<int, std::string> NodeProcess::run(sim::Fiber& fiber,
     needs_blank_disk_ = has_lost_power_ = false;
     if (next_jvm_) setup_.jvm = *next_jvm_;
     // A third of a broker's calls read the header of a batch, mostly from the page cache.
-    setup_.jvm.ignores_short_reads = is_all_cached_ && !has_disk_faults;
+    setup_.jvm.short_reads = is_all_cached_ && !has_disk_faults ? supervisor::ShortReads::kUntrapped
+                                                                : supervisor::ShortReads::kFree;
     const auto data =
         setup_.jvm.working_folder / setup_.data.lexically_relative(log().parent_path());
     return supervised_.emplace(supervisor, setup_.jvm, data.lexically_normal()).run(fiber);
@@ -139,7 +140,7 @@ sim::Result<supervisor::Sandbox, std::string> Nodes::cold_jvm(const Distribution
     const std::filesystem::path archive =
         clock == supervisor::Clock::kReal
             ? distribution.derived / ("archive-" + stamp_of(distribution.named_jars()))
-            : folder_for_supervised(distribution, "archive");
+            : distribution.derived / "archive-of-sandbox";
     if (distribution.java_release() >= 13) {
         const auto made = make_once(archive, [&](const std::filesystem::path& part) {
             if (progress) progress("archiving the classes of Kafka once, for faster starts");

@@ -9,6 +9,7 @@
 #include "scenarios/kafka/nodes/nodes.h"
 #include "scenarios/plan/kafka_release.h"
 #include "sim/native/os/machine_state.h"
+#include "sim/native/supervisor/image_format.h"
 #include "sim/native/supervisor/processor.h"
 #include "sim/sync/task_group.h"
 
@@ -90,7 +91,7 @@ sim::Result<void, std::string> warm_up(const Distribution& distribution,
         TRY(nodes->node(each.name).format_blank_disk());
     }
     jvm.output = folder / "warm-up.log";
-    jvm.ignores_short_reads = true;
+    jvm.short_reads = supervisor::ShortReads::kUntrapped;
     TRY(run_and_save(jvm, folder));
     // A machine that cannot restore the image should fall back now, and not fail in each run.
     jvm.image = folder / kImageFile;
@@ -108,7 +109,11 @@ sim::Result<supervisor::Sandbox, std::string> warm_jvm(const Distribution& distr
     // An image has addresses that the kernel has chosen, and code for the visible processor.
     const std::string machine =
         sha256_in_hex(os::kernel_release() + supervisor::describe_visible_processor());
-    const auto cache = folder_for_supervised(distribution, fmt::format("warm-{:.8}", machine));
+    const auto cache = distribution.derived / fmt::format("warm-{:.8}", machine);
+    // The image is large, so somebody may have deleted it to make room.
+    if (std::error_code ignored;
+        std::filesystem::exists(cache, ignored) && !supervisor::is_whole_image(cache / kImageFile))
+        std::filesystem::remove_all(cache, ignored);
     TRY(make_once(cache, [&](const std::filesystem::path& part) {
         if (progress)
             progress(fmt::format("warming up Kafka {} once, which takes a minute or two",

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/property_table.h"
+#include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/batch/workers/rank_pool.h"
 #include "scenarios/search/batch/workers/run_plans.h"
@@ -74,6 +75,7 @@ constexpr std::uint64_t kRepeatEvery = 64;
 /// results. If a failure must be shrunk, the search may use only kSearchPartWithFailures percent.
 constexpr std::int64_t kSearchPart = 95;
 constexpr std::int64_t kSearchPartWithFailures = 70;
+constexpr std::int64_t kColdRunsPart = 85;  // The runs on cold JVMs leave the rest for shrinking.
 /// The percentage of the time budget that is reserved for finding out which faults lose records.
 /// After the search, the hunt uses this time to try each kind of fault alone.
 constexpr std::int64_t kSingleFaultsPart = 15;
@@ -242,9 +244,12 @@ bool can_shrink(const FailureKind& kind) {
 }
 
 void Hunt::repeat_on_cold_jvms(FailureKind& kind) {
-    if (!options_.has_real_processes || !can_shrink(kind) ||
-        !kind.failure.why_not_guaranteed.empty() ||
-        findings_.plan_of(kind).kafka.jvms != Jvms::kWarm)
+    const std::string& property = kind.failure.property;
+    const bool may_be_bug_of_kafka =
+        kind.failure.why_not_guaranteed.empty() &&
+        (checkers::find_property(property) || property == kDifferenceProperty);
+    if (!options_.has_real_processes || !can_shrink(kind) || !may_be_bug_of_kafka ||
+        findings_.plan_of(kind).kafka.jvms == Jvms::kCold)
         return;
     const auto cold_plan = [plan = findings_.plan_of(kind)](std::uint64_t offset) {
         Plan cold = plan;
@@ -253,12 +258,19 @@ void Hunt::repeat_on_cold_jvms(FailureKind& kind) {
         return cold;
     };
     ColdRuns& runs = kind.cold_runs.emplace();
-    const auto is_late = [this] { return is_interrupted() || is_over(kSearchPart); };
+    // The signature of a violation depends on the timing, but that of a difference does not.
+    const auto is_same_failure = [&warm = kind.failure](const Failure& cold) {
+        return cold.property == warm.property && cold.caveat == warm.caveat &&
+               cold.why_not_guaranteed.empty() &&
+               (cold.property != kDifferenceProperty || cold.signature == warm.signature);
+    };
+    const auto is_late = [this] {
+        return is_interrupted() || is_over(options_.shrink ? kColdRunsPart : kSearchPart);
+    };
     run_plans(ColdRuns::kSeeds, cold_plan, {options_.workers, options_.of_run, is_late},
               [&](std::size_t offset, const Outcome& outcome) -> std::size_t {
                   runs.ended += outcome.has_verdict() ? 1 : 0;
-                  if (!runs.seed &&
-                      sim::find_by(outcome.failures, kind.failure.property, &Failure::property))
+                  if (!runs.seed && std::ranges::any_of(outcome.failures, is_same_failure))
                       runs.seed = cold_plan(offset).seed;
                   return runs.seed ? 0 : ColdRuns::kSeeds;
               });
@@ -309,7 +321,9 @@ bool Hunt::has_to_stop() {
 
 std::int64_t Hunt::search_part() const {
     const bool has_failures = std::ranges::any_of(findings_.result().kinds, can_shrink);
-    return options_.shrink && has_failures ? kSearchPartWithFailures : kSearchPart;
+    return (options_.shrink || options_.has_real_processes) && has_failures
+               ? kSearchPartWithFailures
+               : kSearchPart;
 }
 
 bool Hunt::is_over(std::int64_t percent_of_budget) const {

@@ -21,7 +21,8 @@ constexpr std::pair<const char*, std::int64_t> kMinOnRealNodes[] = {
     {"log.index.size.max.bytes", 1 << 20},
 };
 
-/// Estimates the CPU time of a real run in milliseconds, from the simulated run of its plan.
+/// Estimates the CPU time of a run on warm JVMs in milliseconds, from the simulated run of its
+/// plan.
 std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
     std::int64_t jvms = plan.on ? std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers : 0;
     if (plan.clients) {
@@ -33,10 +34,7 @@ std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
         return kind == "crash" || kind == "power_loss" || kind == "shut_down" || kind == "wipe";
     });
     const std::int64_t seconds = outcome.stats.virtual_time / sim::Duration::seconds(1);
-    const auto [of_start, of_record] =
-        plan.kafka.jvms == Jvms::kWarm ? std::pair(500, 6) : std::pair(2500, 15);
-    return of_start * (jvms + restarts) + of_record * outcome.stats.records_acked +
-           30 * jvms * seconds + 1;
+    return 500 * (jvms + restarts) + 6 * outcome.stats.records_acked + 30 * jvms * seconds + 1;
 }
 
 }  // namespace

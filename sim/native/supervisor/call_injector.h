@@ -12,9 +12,10 @@ namespace assize::supervisor {
 /// calls/, take no virtual time, and are not in the call log.
 class CallInjector {
 public:
-    /// Requires: The program has the clock page, and the thread has stopped at a system call.
+    /// Requires: The program has the clock page, and the thread has stopped at a system call or
+    /// for a signal, which is then not delivered.
     explicit CallInjector(Tracee& tracee);
-    /// Lets the thread continue after the call at which it had stopped.
+    /// Lets the thread continue where it had stopped, without executing its own call.
     ~CallInjector();
     CallInjector(const CallInjector&) = delete;
     CallInjector& operator=(const CallInjector&) = delete;

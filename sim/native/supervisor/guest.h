@@ -83,6 +83,7 @@ struct GuestProcess {
     bool has_ended = false;
     std::int64_t alarm = 0;  // The key of its interval timer in Guest::timers, or 0.
     std::vector<TaggedDescriptor> signal_descriptors = {};
+    SignalAction action_of_sigsegv = {};  // See keep_handler_of_sigsegv().
 
     std::ptrdiff_t living_threads() const;
     /// Returns a duplicate of one of its descriptors, or -1 if that is not open.

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <filesystem>
 #include <vector>
 
 #include "sim/native/supervisor/tracee.h"
@@ -30,10 +31,9 @@ struct ImageDescriptor {
     ImageText file;
 };
 
-/// The kernel's `struct sigaction`.
 struct ImageSignalHandler {
     std::int64_t signal;
-    std::array<std::int64_t, 4> action;
+    SignalAction action;
 };
 
 struct ImageThread {
@@ -70,6 +70,9 @@ struct ImageTrailer {
     std::int64_t bytes_of_stacks;
     std::uint64_t magic = kMagic;
 };
+
+/// Returns false if the file is missing or cut short.
+bool is_whole_image(const std::filesystem::path& file);
 
 /// The numbers of the system calls on x86-64 that saving and restoring need.
 namespace call_number {

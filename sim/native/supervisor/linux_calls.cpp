@@ -9,7 +9,7 @@ namespace {
 // The calls in the order of their numbers, from 0 and from 424. A star marks a harmless call.
 constexpr std::string_view kFirstCalls =
     "read write open close* stat* fstat* lstat* poll lseek* mmap mprotect* munmap* brk* "
-    "rt_sigaction* rt_sigprocmask* rt_sigreturn* ioctl* pread64 pwrite64 readv writev access* "
+    "rt_sigaction rt_sigprocmask* rt_sigreturn* ioctl* pread64 pwrite64 readv writev access* "
     "pipe* select sched_yield mremap msync mincore* madvise* shmget* shmat* shmctl* dup* dup2* "
     "pause nanosleep getitimer alarm setitimer getpid* sendfile socket connect accept sendto "
     "recvfrom sendmsg recvmsg shutdown* bind listen* getsockname getpeername socketpair* "

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <cstdlib>
 #include <tuple>
 
 #if defined(__x86_64__)
@@ -114,6 +115,16 @@ Emulated emulate_instruction(const Tracee& tracee, Processor processor, sim::Dur
     registers.rip += is_rdtscp ? 3 : 2;
     tracee.set_registers(registers);
     return is_cpuid ? Emulated::kCpuid : Emulated::kTimeStampCounter;
+}
+
+void keep_handler_of_sigsegv(Tracee& tracee, const SignalAction& action) {
+    constexpr std::int64_t kSigaction = 13;
+    if (action[0] == 0) return;
+    const std::string caught =
+        status_field(os::read_whole_file(tracee.proc("status")).value_or(""), "SigCgt");
+    if ((std::strtoull(caught.c_str(), nullptr, 16) >> (SIGSEGV - 1) & 1) != 0) return;
+    CallInjector injector(tracee);
+    injector.call(kSigaction, {SIGSEGV, injector.buffer_with(action), 0, 8});
 }
 
 }  // namespace assize::supervisor

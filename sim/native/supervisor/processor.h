@@ -30,4 +30,9 @@ enum class Emulated : std::uint8_t { kNothing, kTimeStampCounter, kCpuid };
 /// Requires: The last stop was Stop::kSignal.
 Emulated emulate_instruction(const Tracee& tracee, Processor processor, sim::Duration clock);
 
+/// A trapped instruction raises SIGSEGV. If the thread has blocked that signal, the kernel removes
+/// the process's handler before the thread stops. This function then sets `action` again.
+/// Requires: The last stop was Stop::kSignal.
+void keep_handler_of_sigsegv(Tracee& tracee, const SignalAction& action);
+
 }  // namespace assize::supervisor

@@ -131,6 +131,11 @@ Restored restore(Guest& guest, Tracee& first, std::vector<RestoredThread>& threa
 
 }  // namespace
 
+bool is_whole_image(const std::filesystem::path& file) {
+    ImageIndex index;
+    return read_index(file, index).has_value();
+}
+
 sim::Result<std::vector<RestoredThread>, std::string> restore_image(Guest& guest, Tracee& first) {
     std::vector<RestoredThread> threads;
     const Restored restored = restore(guest, first, threads);

@@ -96,8 +96,7 @@ std::vector<sock_filter> filter_of_calls(const Sandbox& sandbox) {
         code.push_back({BPF_JMP | BPF_JEQ, 0, 1, static_cast<std::uint32_t>(number)});
         code.push_back({BPF_RET, 0, 0, SECCOMP_RET_ALLOW});
     }
-    if (sandbox.ignores_short_reads) {
-        constexpr std::uint32_t kPread = 17, kLongestShortRead = 64;
+    if (sandbox.short_reads == ShortReads::kUntrapped) {
         code.insert(code.end(), {{BPF_JMP | BPF_JEQ, 0, 3, kPread},
                                  {BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, args[2])},
                                  {BPF_JMP | BPF_JGT, 1, 0, kLongestShortRead},

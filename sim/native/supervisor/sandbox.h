@@ -24,6 +24,18 @@ enum class Processor : bool {
     kFixed,  // An old one, which is the same on every machine.
 };
 
+inline constexpr std::int64_t kPread = 17, kLongestShortRead = 64;
+
+/// The treatment of a call of pread() for at most kLongestShortRead bytes.
+enum class ShortReads : std::uint8_t {
+    kOrdinary,
+    /// It is not in the call log, and takes only the time of the simulated disk.
+    kFree,
+    /// It is not trapped. The run is the same as with kFree, until the disk would delay such a read
+    /// or make it fail.
+    kUntrapped,
+};
+
 /// A program and everything that it sees of the machine, apart from the machine's other files.
 ///
 /// The program runs in its own user namespace. Its process ids, host name, environment,
@@ -56,9 +68,7 @@ struct Sandbox {
     /// files. It must have the empty folders dev, proc and srv.
     std::filesystem::path root = {};
     Processor processor = Processor::kReal;
-    /// If true, a call of pread() for at most 64 bytes is not trapped. It takes no time, and the
-    /// simulated disk can neither delay it nor make it fail.
-    bool ignores_short_reads = false;
+    ShortReads short_reads = ShortReads::kOrdinary;
     /// If this is not empty, the program does not start afresh, but continues from this file of
     /// Program::save_and_kill(). The saved program must have had the same `root` and `command`.
     std::filesystem::path image = {};

@@ -181,7 +181,7 @@ void ImageWriter::add_handlers() {
     for (int signal = 1; signal < NSIG; ++signal) {
         if (injector.call(call_number::kSigaction, {signal, 0, injector.buffer(), 8}) != 0)
             continue;
-        const auto action = first_.read<std::array<std::int64_t, 4>>(injector.buffer());
+        const auto action = first_.read<SignalAction>(injector.buffer());
         if (action[0] != 0) index_.handlers.push_back({signal, action});
     }
 }

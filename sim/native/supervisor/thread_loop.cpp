@@ -61,6 +61,8 @@ private:
     Thread& thread_;
     Tracee& tracee_;
     int stops_since_call_ = 0;
+    /// True after a stop that must leave no trace. An update would reset the clock page's counter.
+    bool has_current_clock_ = false;
     sim::Duration busy_step_ = sim::Duration::milliseconds(1);
 };
 
@@ -74,7 +76,8 @@ void ThreadLoop::run() {
         }
         // Time must also pass for a thread that only takes signals or creates threads.
         if (++stops_since_call_ % kStopsWithoutTime == 0) on_busy();
-        if (thread_.process.runs_program) update_clock_page(tracee_, fiber_, guest_.uptime);
+        if (!std::exchange(has_current_clock_, false) && thread_.process.runs_program)
+            update_clock_page(tracee_, fiber_, guest_.uptime);
         if (const int error = tracee_.take_error()) return on_failed_access(error);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
             case Stop::kCall: on_call(); break;
@@ -108,9 +111,14 @@ void ThreadLoop::spend_time(std::int64_t call) {
 void ThreadLoop::on_call() {
     Call call(fiber_, guest_, thread_);
     const CallRow row = row_of_call(call.number());
-    stops_since_call_ = 0;
-    busy_step_ = sim::Duration::milliseconds(1);
-    spend_time(call.number());
+    const bool is_free = guest_.sandbox.short_reads != ShortReads::kOrdinary &&
+                         call.number() == kPread && call[2] <= kLongestShortRead;
+    const sim::MonotonicInstant began = fiber_.now();
+    stops_since_call_ = is_free ? stops_since_call_ - 1 : 0;
+    if (!is_free) {
+        busy_step_ = sim::Duration::milliseconds(1);
+        spend_time(call.number());
+    }
     // Nothing else runs between the end of the handler and the real call. So if the handler has
     // found that the call will not block, that is still true.
     const CallResult response = row.handler(call);
@@ -118,8 +126,9 @@ void ThreadLoop::on_call() {
     if (error != 0 && error != EFAULT) return on_failed_access(error);
     // If the kernel executes the call, it finds a bad address itself.
     if (response) call.set_result(error != 0 ? -error : *response);
+    has_current_clock_ = is_free && fiber_.now() == began;
     // The arguments of a copy of the supervisor contain its randomized addresses.
-    if (!thread_.process.runs_program) return;
+    if (is_free || !thread_.process.runs_program) return;
     guest_.supervisor.calls.add(fiber_.host().simulation().now(), thread_.label, row.name, call[0],
                                 call.written);
 }
@@ -131,6 +140,7 @@ void ThreadLoop::on_child(Stop stop) {
     GuestProcess& process = is_thread ? thread_.process : add_process(guest_, child);
     process.runs_program = thread_.process.runs_program;
     process.signal_descriptors = thread_.process.signal_descriptors;
+    process.action_of_sigsegv = thread_.process.action_of_sigsegv;
     start_thread(guest_, fibers_, process, child);
     if (stop != Stop::kVfork) return;
     guest_.changed.wait_until(fiber_, sim::Deadline::never(),
@@ -145,6 +155,7 @@ void ThreadLoop::on_exec() {
         other.woken.notify_all();
     }
     process.runs_program = process.has_called_exec = true;
+    process.action_of_sigsegv = {};
     guest_.changed.notify_all();
     std::erase_if(guest_.timers, [&](const auto& each) {
         return each.second.process == &process && !each.second.descriptor &&
@@ -200,7 +211,11 @@ int ThreadLoop::on_signal() {
     // A loop that watches the counter must see it advance.
     if (emulated == Emulated::kTimeStampCounter) fiber_.sleep(sim::Duration::microseconds(1));
     // Only some machines stop at cpuid, so such a stop must leave no trace.
-    if (emulated == Emulated::kCpuid) --stops_since_call_;
+    if (emulated == Emulated::kCpuid) {
+        --stops_since_call_;
+        has_current_clock_ = true;
+        keep_handler_of_sigsegv(tracee_, thread_.process.action_of_sigsegv);
+    }
     if (emulated != Emulated::kNothing) return 0;
     // The signal may come from a jump to a bad address, whose instruction could not be read.
     if (const int error = tracee_.take_error(); error != 0 && error != EFAULT)

@@ -36,6 +36,9 @@ struct ThreadState {
     std::uint64_t blocked_signals;
 };
 
+/// The kernel's `struct sigaction`. The first member is the handler, or 0 for the default action.
+using SignalAction = std::array<std::int64_t, 4>;
+
 /// The reason why a thread has stopped.
 enum class Stop : std::uint8_t {
     kCall,    // It is about to make a system call that the filter traps.

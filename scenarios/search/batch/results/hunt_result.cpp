@@ -30,6 +30,13 @@ void merge_kind(FailureKind& into, const FailureKind& other) {
     FailureKind merged = other.faults < into.faults ? other : into;
     merged.runs = into.runs + other.runs;
     merged.was_known = into.was_known || other.was_known;
+    const auto rank = [](const FailureKind* each) {
+        const ColdRuns runs = each->cold_runs.value_or(ColdRuns{.ended = -1});
+        return std::pair(runs.seed.has_value(), runs.ended);
+    };
+    const FailureKind* best_on_cold = rank(&other) > rank(&into) ? &other : &into;
+    merged.cold_runs = best_on_cold->cold_runs;
+    merged.cold_plan_file = best_on_cold->cold_plan_file;
     merged.seeds.clear();
     std::ranges::set_union(into.seeds, other.seeds, std::back_inserter(merged.seeds));
     if (merged.seeds.size() > kSeedsOfKind) merged.seeds.resize(kSeedsOfKind);

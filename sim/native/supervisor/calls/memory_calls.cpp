@@ -3,6 +3,8 @@
 
 #include <sys/mman.h>
 
+#include <algorithm>
+
 #include "sim/native/supervisor/calls/call.h"
 
 namespace assize::supervisor {
@@ -27,9 +29,17 @@ bool has_room(const Guest& guest, std::int64_t bytes) {
     return bytes > 0 && bytes < kEndOfMappings - kFirstMapping - guest.bytes_mapped - (2 << 20);
 }
 
+/// Lets the program choose an address, and keeps later mappings away from that range.
+CallResult leave_to_program(Guest& guest, std::int64_t address, std::int64_t bytes) {
+    if (address >= 0 && address < kEndOfMappings && bytes > 0 && bytes < kEndOfMappings)
+        guest.bytes_mapped = std::max(guest.bytes_mapped, address + bytes - kFirstMapping);
+    return kExecute;
+}
+
 CallResult map_memory(Call& call) {
     Guest& guest = call.guest;
-    if (call[0] != 0 || (call[3] & MAP_FIXED) != 0 || !has_room(guest, call[1])) return kExecute;
+    if (call[0] != 0 || (call[3] & MAP_FIXED) != 0 || !has_room(guest, call[1]))
+        return leave_to_program(guest, call[0], call[1]);
     return call.execute({{0, (call[3] & MAP_STACK) != 0
                                  ? kFirstStack + take_range(guest.bytes_of_stacks, call[1])
                                  : kFirstMapping + take_range(guest.bytes_mapped, call[1])}});
@@ -37,7 +47,7 @@ CallResult map_memory(Call& call) {
 
 CallResult move_memory(Call& call) {
     if (call.as_int(3) != MREMAP_MAYMOVE || call[2] <= call[1] || !has_room(call.guest, call[2]))
-        return kExecute;
+        return leave_to_program(call.guest, call[(call[3] & MREMAP_FIXED) != 0 ? 4 : 0], call[2]);
     return call.execute({{3, MREMAP_MAYMOVE | MREMAP_FIXED},
                          {4, kFirstMapping + take_range(call.guest.bytes_mapped, call[2])}});
 }

@@ -1,4 +1,5 @@
-// The system calls that deliver signals through a descriptor. See timers.h.
+// The system calls that set the handlers of signals, or deliver signals through a descriptor. See
+// timers.h.
 
 #include <sys/signalfd.h>
 
@@ -48,6 +49,12 @@ signalfd_siginfo as_signalfd_record(const siginfo_t& info) {
     return record;
 }
 
+CallResult note_action(Call& call) {
+    if (call.as_int(0) == SIGSEGV && call[1] != 0)
+        call.thread.process.action_of_sigsegv = call.memory.read<SignalAction>(call[1]);
+    return kExecute;
+}
+
 }  // namespace
 
 void update_signal_descriptors(Call& call) {
@@ -88,6 +95,7 @@ CallResult read_signal(Call& call, std::uint64_t mask, std::int64_t buffer, std:
 
 std::vector<CallRow> signal_calls() {
     return {
+        {13, "rt_sigaction", note_action},
         {282, "signalfd", [](Call& call) { return open_signal_descriptor(call, 0); }},
         {289, "signalfd4", [](Call& call) { return open_signal_descriptor(call, call[3]); }},
     };

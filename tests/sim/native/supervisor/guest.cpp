@@ -1,11 +1,8 @@
 // The C++ programs that supervisor_test.cpp runs. The first argument chooses one.
 
 #include <fcntl.h>
+#include <sys/mman.h>
 #include <unistd.h>
-
-#ifdef __x86_64__
-#include <cpuid.h>
-#endif
 
 #include <atomic>
 #include <chrono>
@@ -52,8 +49,14 @@ void spin() {
 
 void print_processor() {
 #ifdef __x86_64__
+    // Many libraries block all signals in their threads.
+    std::signal(SIGSEGV, [](int) {});
+    sigset_t all;
+    sigfillset(&all);
+    sigprocmask(SIG_BLOCK, &all, nullptr);
     unsigned model = 0, ignored = 0, features = 0;
-    __cpuid(1, model, ignored, features, ignored);
+    asm volatile("cpuid" : "=a"(model), "=b"(ignored), "=c"(features), "=d"(ignored) : "a"(1));
+    if (std::signal(SIGSEGV, SIG_DFL) == SIG_DFL) std::abort();
     std::printf("model %x, AVX %u, RDRAND %u\n", model, features >> 28 & 1, features >> 30 & 1);
 #endif
 }
@@ -85,6 +88,21 @@ void wait_for_copy() {
     while (is_terminated == 0) std::this_thread::sleep_for(1ms);
 }
 
+/// Grows one mapping in place, and then lets another one move.
+void grow_mappings() {
+    constexpr std::size_t kPage = 4096, kLarge = 1 << 20;
+    const auto map = [] {
+        return static_cast<char*>(
+            mmap(nullptr, kPage, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0));
+    };
+    char* const moved = map();
+    char* const grown = map();
+    if (mremap(grown, kPage, kLarge, 0) != grown) std::abort();
+    grown[kPage] = 'x';
+    mremap(moved, kPage, 2 * kPage, MREMAP_MAYMOVE);
+    std::putchar(grown[kPage]);
+}
+
 /// Prints the times at which some calls end, relative to the first of them.
 void print_costs(bool opens_more) {
     if (opens_more) close(open("/dev/null", O_RDONLY));
@@ -105,6 +123,7 @@ int main(int, char** arguments) {
     if (name == "processor") print_processor();
     if (name == "wait_for_copy") wait_for_copy();
     if (name == "costs" || name == "costs_after_open") print_costs(name != "costs");
+    if (name == "grow_mappings") grow_mappings();
     if (name == "abort") std::jthread(std::abort).join();
     if (name == "takes_signals") {
         std::signal(SIGILL, [](int) {});

@@ -315,6 +315,10 @@ TEST_F(Supervised, an_additional_call_does_not_change_the_costs_of_other_calls) 
     EXPECT_NE(Computer(2).output_of(cpp("costs")), costs);
 }
 
+TEST_F(Supervised, a_mapping_that_moves_does_not_replace_one_that_has_grown) {
+    EXPECT_EQ(Computer().output_of(cpp("grow_mappings")), "x");
+}
+
 TEST_F(Supervised, a_program_sees_no_rdrand_and_can_see_a_fixed_processor) {
     if (!can_hide_processor()) GTEST_SKIP() << "this machine cannot trap cpuid";
     Computer machine;

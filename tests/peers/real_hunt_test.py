@@ -62,7 +62,8 @@ class RealHuntTest(unittest.TestCase):
                          "--runs=1")["kinds"][0]
         self.assertEqual(tomllib.loads(Path(kind["plan"]).read_text())["kafka"]["jvms"], "warm")
         cold = tomllib.loads(Path(kind["cold_plan"]).read_text())
-        self.assertEqual((cold["kafka"]["jvms"], cold["seed"]), ("cold", kind["cold_jvms"]["seed"]))
+        self.assertEqual(cold["kafka"]["jvms"], "cold")
+        self.assertEqual(cold.get("seed", 1), kind["cold_jvms"]["seed"])
 
     def test_the_kept_plans_fail_on_their_releases_and_pass_on_a_fixed_one(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Each bug in the README's table has a Java program that shows the bug on a real Kafka.
+"""Each Kafka bug in the README has a Java program that shows the bug on a real Kafka.
 
     reproductions_test.py
 
-The README links to the page of each bug, and that page links to the program.
+The README links to the page of each bug, and that page links to the program. The page also has a
+text for Kafka's tracker.
 """
 
 import re
@@ -16,14 +17,19 @@ from kafka_jars import HERE, java
 
 ROOT = HERE.parents[1]
 SUCCESS = "RESULT: the bug occurred, and the control held"
+PARTS_OF_TICKET = ["Summary", "Affected versions", "Component", "Guarantee", "Steps", "Expected",
+                   "Observed", "Cause"]
 
 
 def pages_of_bugs() -> list[Path]:
-    """Returns the page that each row of the table links to. Fails if a row has no link."""
+    """Returns the pages of the bugs in the table and below it. Fails if a row has no link."""
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     section = readme.split("\n## Bugs that it found\n")[1].split("\n## ")[0]
     _header, _rule, first, *others = re.findall(r"^\|.*", section, re.MULTILINE)
-    return [ROOT / re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
+    in_table = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
+    # A link to a heading leads to an overview instead of a bug.
+    below = re.findall(r"\]\((docs/kafka/[\w-]+\.md)\)", section.rsplit("|\n", 1)[1])
+    return [ROOT / link for link in in_table + below]
 
 
 def programs_of(page: Path) -> set[Path]:
@@ -42,6 +48,15 @@ class Reproductions(unittest.TestCase):
                 self.assertTrue(program.is_file(), program)
                 self.assertNotIn(program, seen)
                 seen.add(program)
+
+    def test_each_bug_has_a_complete_text_for_the_tracker(self):
+        for page in pages_of_bugs():
+            with self.subTest(page.name):
+                text = page.read_text(encoding="utf-8").partition("## Text for Kafka's tracker")[2]
+                self.assertEqual(re.findall(r"^([A-Z][a-z ]+): ", text, re.MULTILINE),
+                                 PARTS_OF_TICKET)
+                for program in programs_of(page):
+                    self.assertIn(program.name, text)
 
     def test_each_program_shows_its_bug_and_its_control_holds(self):
         for program in (each for page in pages_of_bugs() for each in programs_of(page)):

@@ -4,6 +4,8 @@
 //
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' RemovedReplicaStaysEligible.java
+// Before Kafka 4.3, the test's first move does not complete. With those releases, add the argument
+// "cancel". The test then cancels that move, which removes the new replica instead of the old one.
 // The exit code is 0 only if the bug occurs and the control holds.
 import java.io.*;
 import java.net.ServerSocket;
@@ -25,6 +27,7 @@ import org.apache.kafka.metadata.storage.Formatter;
 
 public class RemovedReplicaStaysEligible {
     enum FollowersStop { BEFORE_THE_MOVE, AFTER_THE_MOVE }
+    enum FirstMove { COMPLETES, IS_CANCELLED }
 
     /** Nodes 1 to 5 are brokers. Broker 5 has no replica, and answers while the others are down. */
     static final int BYSTANDER = 5, CONTROLLER = 6;
@@ -37,22 +40,26 @@ public class RemovedReplicaStaysEligible {
 
     public static void main(String[] args) throws Exception {
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> abort(failure));
+        var firstMove =
+                List.of(args).contains("cancel") ? FirstMove.IS_CANCELLED : FirstMove.COMPLETES;
         data = Files.createTempDirectory("kafka").toString();
         System.out.println("Kafka stores its data in " + data);
         for (int id : List.of(CONTROLLER, 1, 2, 3, 4, BYSTANDER)) startNode(id);
 
         System.out.println("Control: brokers 1 and 2 stop after the first move");
-        boolean controlHolds = run("control", FollowersStop.AFTER_THE_MOVE)
+        boolean controlHolds = run("control", FollowersStop.AFTER_THE_MOVE, FirstMove.COMPLETES)
                 .equals(List.of("first", "second", "third"));
         System.out.println("Test: brokers 1 and 2 stop before the first move");
-        boolean shown = run("test", FollowersStop.BEFORE_THE_MOVE).equals(List.of("third"));
+        boolean shown = run("test", FollowersStop.BEFORE_THE_MOVE, firstMove)
+                .equals(List.of("third"));
         System.out.println("RESULT: the bug " + (shown ? "occurred" : "did not occur")
                 + ", and the control " + (controlHolds ? "held" : "failed"));
         System.exit(shown && controlHolds ? 0 : 1);
     }
 
     /** Returns the records that the partition contains at the end. */
-    static List<String> run(String topic, FollowersStop followersStop) throws Exception {
+    static List<String> run(String topic, FollowersStop followersStop, FirstMove firstMove)
+            throws Exception {
         try (var admin = newAdmin()) {
             var newTopic = new NewTopic(topic, Map.of(0, List.of(3, 1, 2)));
             newTopic.configs(Map.of("min.insync.replicas", "2"));
@@ -64,27 +71,33 @@ public class RemovedReplicaStaysEligible {
 
         if (followersStop == FollowersStop.BEFORE_THE_MOVE) stopFollowers(topic);
         reassign(topic, List.of(4, 1, 2));
-        awaitPartition(topic, "the replica has moved from broker 3 to broker 4",
-                p -> ids(p.replicas()).equals(List.of(4, 1, 2)));
-        await("broker 3 has deleted its log",
-                () -> !Files.exists(Path.of(data, "3", topic + "-0")));
+        if (firstMove == FirstMove.IS_CANCELLED) {
+            cancelMoveToBroker4(topic);
+        } else {
+            awaitPartition(topic, "the replica has moved from broker 3 to broker 4",
+                    p -> ids(p.replicas()).equals(List.of(4, 1, 2)));
+        }
+        int removed = firstMove == FirstMove.IS_CANCELLED ? 4 : 3;
+        int leader = firstMove == FirstMove.IS_CANCELLED ? 3 : 4;
+        await("broker " + removed + " has deleted its log",
+                () -> !Files.exists(Path.of(data, "" + removed, topic + "-0")));
         if (followersStop == FollowersStop.AFTER_THE_MOVE) stopFollowers(topic);
 
-        stopNode(3);
-        reassign(topic, List.of(3, 1, 2));
-        awaitPartition(topic, "broker 3 has stopped, and the move back has begun",
-                p -> ids(p.replicas()).contains(3));
-        stopNode(4);
-        awaitPartition(topic, "broker 4 has stopped", p -> p.isr().isEmpty());
+        stopNode(removed);
+        reassign(topic, List.of(removed, 1, 2));
+        awaitPartition(topic, "broker " + removed + " has stopped, and the move back has begun",
+                p -> ids(p.replicas()).contains(removed));
+        stopNode(leader);
+        awaitPartition(topic, "broker " + leader + " has stopped", p -> p.isr().isEmpty());
 
-        // The controller decides on the election when it unfences broker 3. Until then, the
+        // The controller decides on the election when it unfences the broker. Until then, the
         // description of the partition has no address for that broker.
-        startNode(3);
-        awaitPartition(topic, "broker 3 is back with an empty log",
-                p -> p.replicas().stream().anyMatch(node -> node.id() == 3 && !node.isEmpty()));
-        for (int id : List.of(4, 1, 2)) startNode(id);
+        startNode(removed);
+        awaitPartition(topic, "broker " + removed + " is back with an empty log",
+                p -> p.replicas().stream().anyMatch(n -> n.id() == removed && !n.isEmpty()));
+        for (int id : List.of(leader, 1, 2)) startNode(id);
         awaitPartition(topic, "all brokers are back",
-                p -> Set.copyOf(ids(p.isr())).equals(Set.of(1, 2, 3)));
+                p -> Set.copyOf(ids(p.isr())).equals(Set.of(1, 2, removed)));
 
         // A third record proves that the high watermark hides nothing from the consumer.
         write(topic, "third");
@@ -97,6 +110,15 @@ public class RemovedReplicaStaysEligible {
         stopNode(1);
         stopNode(2);
         awaitPartition(topic, "brokers 1 and 2 have stopped", p -> p.isr().size() == 1);
+    }
+
+    static void cancelMoveToBroker4(String topic) throws Exception {
+        awaitPartition(topic, "broker 4 has caught up", p -> ids(p.isr()).contains(4));
+        try (var admin = newAdmin()) {
+            admin.alterPartitionReassignments(
+                    Map.of(new TopicPartition(topic, 0), Optional.empty())).all().get();
+        }
+        awaitPartition(topic, "the move is cancelled", p -> !ids(p.replicas()).contains(4));
     }
 
     static void reassign(String topic, List<Integer> replicas) throws Exception {

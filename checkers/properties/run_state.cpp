@@ -102,9 +102,10 @@ bool RunState::has_running_member(std::string_view group) const {
     });
 }
 
-bool RunState::tries_to_read(std::string_view group) const {
+bool RunState::tries_to_read(std::string_view group, std::string_view partition) const {
     return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
         return each.membership && each.membership->group == group &&
+               (each.topics.empty() || sim::contains(each.topics, topic_of(partition))) &&
                (processes().is_running(each.name) || is_in_restart_loop(each.name));
     });
 }

@@ -109,8 +109,9 @@ public:
     /// controllers of a dynamic quorum vote, so any running controller may be such a majority.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
-    /// Returns true if a member is running, or is between two starts of a restart loop.
-    bool tries_to_read(std::string_view group) const;
+    /// Returns true if a member that subscribes to the partition's topic is running, or is between
+    /// two starts of a restart loop. A member without known topics may subscribe to any.
+    bool tries_to_read(std::string_view group, std::string_view partition) const;
     /// Returns true if a process kept failing after the faults. The delay between restarts can grow
     /// to minutes, so it also suffices that the reason for its earlier failed starts still exists.
     bool is_in_restart_loop(const std::string& process) const;

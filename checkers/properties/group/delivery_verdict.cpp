@@ -155,7 +155,7 @@ void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery&
         for (const Incident& each : repeated ? part.repeats.incidents : part.skips.incidents) {
             findings.violations.push_back(violation_of(each, run));
         }
-        if (!repeated && part.is_stalled() && run.tries_to_read(part.group)) {
+        if (!repeated && part.is_stalled() && run.tries_to_read(part.group, part.partition)) {
             findings.stalls.push_back(stall_of(part, run));
         }
     }

@@ -96,7 +96,7 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
         if (part.wrong_folds.first && !has_incident)
             wrong_results.push_back(wrong_result_of(part, ledger));
-        if (part.is_stalled() && run.tries_to_read(part.group)) {
+        if (part.is_stalled() && run.tries_to_read(part.group, part.partition)) {
             findings.stalls.push_back(stall_of(part, run));
         }
     }

@@ -243,7 +243,7 @@ void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) co
 
 void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const {
     for (const GroupDelivery::Part& part : groups_.parts(run)) {
-        if (!run.tries_to_read(part.group)) continue;
+        if (!run.tries_to_read(part.group, part.partition)) continue;
         findings.exposure["positions"] += 1;
         if (!part.is_stalled()) continue;
         const bool is_open = may_still_be_discovered(part, run);

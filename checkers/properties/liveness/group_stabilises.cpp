@@ -19,7 +19,8 @@ GroupStabilises::GroupStabilises(const sim::Trace& trace, const RunConfig& setup
     for (const ConsumerSetup& consumer : setup.consumers) {
         if (!consumer.membership) continue;
         Group& group = groups_[consumer.membership->group];
-        group.topics.insert(consumer.topics.begin(), consumer.topics.end());
+        for (const std::string& topic : consumer.topics)
+            group.subscribers[topic].insert(consumer.name);
         group.metadata_max_age =
             std::max(group.metadata_max_age, consumer.membership->metadata_max_age);
     }
@@ -57,6 +58,8 @@ void GroupStabilises::on_event(const Events& event) {
         look_at_groups(event);
     } else if (event.as<sim::ProcessDied>()) {
         on_process_died(event);
+    } else if (event.as<sim::ProcessStarted>() && event.emitter) {
+        departed_.erase(std::string(trace_.name(event.emitter->process)));
     }
 }
 
@@ -79,6 +82,7 @@ void GroupStabilises::on(const model::GroupStateChanged& payload, const sim::Eve
 void GroupStabilises::on_process_died(const sim::Event& event) {
     if (!event.emitter) return;
     const std::string name(trace_.name(event.emitter->process));
+    if (event.as<sim::ProcessDied>()->death == sim::Death::kReturned) departed_.insert(name);
     for (auto& [id, group] : groups_) {
         for (auto& [partition, owners] : group.owners) owners.erase(name);
     }
@@ -96,9 +100,15 @@ void GroupStabilises::add_partition(const model::PartitionChanged& event, sim::I
 
 std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Instant at) const {
     std::vector<std::string> all;
-    for (const std::string& topic : group.topics) {
+    const auto is_abandoned = [&](const auto& topic) {
+        return std::ranges::includes(departed_, topic.second);
+    };
+    // A group whose members all restart must not seem to be complete in between.
+    const bool has_members = !std::ranges::all_of(group.subscribers, is_abandoned);
+    for (const auto& subscribed : group.subscribers) {
+        const std::string& topic = subscribed.first;
         const auto known = topics_.find(topic);
-        if (known == topics_.end()) continue;
+        if (known == topics_.end() || (has_members && is_abandoned(subscribed))) continue;
         for (std::size_t i = 0; i < known->second.count(); ++i) {
             const std::optional<sim::Instant>& added = known->second.added[i];
             if (added && at - *added < group.metadata_max_age) continue;

@@ -28,7 +28,7 @@ public:
     using Events =
         EventOfAll<GroupStates::Events,
                    EventOf<model::PartitionAssigned, model::PartitionRevoked, model::TopicDeleted,
-                           model::PhaseBegan, model::ConsumersAwaited>>;
+                           model::PhaseBegan, model::ConsumersAwaited, sim::ProcessStarted>>;
 
     /// Requires: The arguments must outlive this object.
     GroupStabilises(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
@@ -42,7 +42,7 @@ public:
 
 private:
     struct Group {
-        std::set<std::string> topics = {};
+        std::map<std::string, std::set<std::string>> subscribers = {};  // By topic.
         sim::Duration metadata_max_age = sim::Duration::zero();
         /// The consumers that own each partition.
         std::map<std::string, std::set<std::string>> owners = {};
@@ -82,6 +82,8 @@ private:
         std::size_t count() const { return created > 0 ? created : added.size(); }
     };
     std::map<std::string, Topic, std::less<>> topics_;
+    /// The processes that have ended by themselves. Their subscriptions no longer count.
+    std::set<std::string> departed_;
     bool clients_run_ = false;
     std::optional<sim::EventId> healed_at_;
     std::optional<sim::EventId> waited_until_;

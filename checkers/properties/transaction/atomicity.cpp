@@ -87,7 +87,8 @@ std::set<std::uint32_t> uncheckable_transactions(const RunState& run) {
     if (ledger.sees_nodes() || deleted.empty()) return numbers;
     ledger.sends().for_each([&](SendRef ref) {
         const state::Send send = ledger.sends().at(ref);
-        if (deleted.contains(ledger.word(send.topic))) numbers.insert(send.transaction);
+        if (send.invoked_at_all() && deleted.contains(ledger.word(send.topic)))
+            numbers.insert(send.transaction);
     });
     return numbers;
 }

@@ -109,9 +109,9 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
     add_client(plan.name, plan.host, *members_.back(), plan.membership->joins);
     add_leave(*members_.back(), plan.membership->leaves);
     Group& group = groups_[plan.membership->group];
-    group.members.push_back(members_.back().get());
     group.metadata_max_age = std::max(group.metadata_max_age, recipe.config.metadata_max_age);
-    std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
+    for (const std::string& topic : subscribed_topics(world_.plan(), plan))
+        group.subscribers[topic].push_back(members_.back().get());
     return {};
 }
 
@@ -132,7 +132,6 @@ Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
 Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     Group& group = groups_[plan.group];
     group.concerns_pipeline = true;
-    std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
         auto consumer =
             TRY(recipe_of<model::config::ConsumerConfig>(worker.name, plan, worker.consumer));
@@ -140,7 +139,8 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
             TRY(recipe_of<model::config::ProducerConfig>(worker.name, plan, worker.producer));
         workers_.push_back(std::make_unique<PipelineWorkload>(
             plan, PipelineWorkload::Setup{worker.name, consumer, producer, world_.plan().seed}));
-        group.members.push_back(workers_.back().get());
+        for (const std::string& topic : plan.from)
+            group.subscribers[topic].push_back(workers_.back().get());
         group.metadata_max_age = std::max(group.metadata_max_age, consumer.config.metadata_max_age);
         add_client(worker.name, plan.host, *workers_.back(), worker.joins);
         add_leave(*workers_.back(), worker.leaves);
@@ -208,11 +208,10 @@ sim::Duration Workloads::time_to_catch_up() const {
 }
 
 bool Workloads::has_read(const Group& group, const Ends& ends) {
-    if (std::ranges::all_of(group.members, &RestartingMember::has_left)) return true;
     return std::ranges::all_of(ends, [&](const auto& end) {
-        const auto& [partition, offset] = end;
-        if (!sim::contains(group.topics, partition.topic)) return true;
-        return std::ranges::any_of(group.members, [&](const RestartingMember* member) {
+        const auto* members = sim::lookup(group.subscribers, end.first.topic);
+        if (!members || std::ranges::all_of(*members, &RestartingMember::has_left)) return true;
+        return std::ranges::any_of(*members, [&](const RestartingMember* member) {
             return member->has_reached(end.first, end.second);
         });
     });

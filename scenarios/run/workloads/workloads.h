@@ -50,8 +50,7 @@ public:
 
 private:
     struct Group {
-        std::vector<std::string> topics;  // The topics that any member subscribes to.
-        std::vector<RestartingMember*> members;
+        std::map<std::string, std::vector<RestartingMember*>> subscribers;  // By topic.
         bool concerns_pipeline = false;
         sim::Duration metadata_max_age = sim::Duration::zero();  // The largest of any member.
     };

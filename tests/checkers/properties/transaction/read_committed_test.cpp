@@ -259,6 +259,15 @@ TEST(ReadCommittedTest, a_transaction_in_a_deleted_topic_does_not_count_as_an_ab
     EXPECT_FALSE(atomicity.exposure.contains("aborted_but_read"));
 }
 
+TEST(ReadCommittedTest, a_producer_may_skip_numbers_in_a_run_that_deletes_a_topic) {
+    DisputedTransaction script(false, model::TransactionOutcome::kDone);
+    script.begin(3);
+    script.put(5, 4);
+    script.end(true);
+    script.tell("controller-1", model::TopicDeleted{1, 1, 9, "orders", ""}, {});
+    EXPECT_FALSE(script.verdict(Property::kAtomicity).has_violation());
+}
+
 void show_unclean_election(TransactionScript& script, std::int32_t partition) {
     model::PartitionChanged event{};
     event.topic = "orders";

@@ -141,6 +141,18 @@ TEST(MemberWorkload, joins_and_leaves_at_its_times) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
+TEST(MemberWorkload, need_not_read_a_topic_whose_only_subscriber_has_left) {
+    Plan plan = plan_with_group(Commits::kAfter);
+    plan.topics.push_back({.name = "quiet"});
+    plan.consumers.front().topics = {"quiet"};
+    plan.consumers.back().membership->leaves = 1_s;
+    const Recorded recorded = record(plan);
+    EXPECT_TRUE(have_caught_up(recorded));
+    const checkers::Verdict verdict = run(plan).verdict;
+    EXPECT_FALSE(verdict.find("liveness.group-stabilises")->has_violation());
+    EXPECT_FALSE(verdict.find("liveness.consumers-catch-up")->has_violation());
+}
+
 TEST(MemberWorkload, closes_its_consumer_when_it_is_shut_down_and_joins_again) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::ShutDown{"member(billing, 1)"}, 1_s)};

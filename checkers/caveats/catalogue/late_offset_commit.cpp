@@ -23,6 +23,10 @@ void add_late_commit_from_outside(Observation& seen, const OutsideView::LateComm
                 own = &each;
         }
         if (!own || newest->reader != own->reader || newest->generation != own->generation) return;
+        // A broker keeps the order of one connection, so the client must have given that one up.
+        const bool is_given_up =
+            own->ended != state::kNoEvent && own->ended < newest->began && !own->ok();
+        if (late.was_waiting && !is_given_up) return;
         seen.add(
             {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing, Anomaly::kStaleOffsetFetch},
             {.partition = ledger.partition_name(partition),

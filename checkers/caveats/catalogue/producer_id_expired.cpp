@@ -7,6 +7,20 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns the latest time at which an attempt of the batch can have reached a broker. An early
+/// attempt may arrive after the last one, and we do not see which request has which batch.
+sim::Instant last_arrival(const Observation& seen, const state::SentBatch& batch) {
+    const OutsideView& outside = seen.trackers().outside;
+    const std::string& client = seen.ledger().sends().producer_name(batch.producer);
+    const sim::EventId end = std::max(batch.last_sent, batch.ended);
+    sim::Instant last = outside.attempts.at(batch.last_sent).at;
+    for (const auto& [request, at] :
+         std::ranges::subrange(outside.produce_arrivals.lower_bound({client, batch.first_sent}),
+                               outside.produce_arrivals.upper_bound({client, end})))
+        last = std::max(last, at);
+    return last;
+}
+
 /// Returns a cause if the log may have forgotten the producer before it accepted `send` at
 /// `location`. A log measures the idle time from the timestamp of the producer's previous batch.
 /// That timestamp is normally the time of send(), which can be long before the batch was written.
@@ -25,7 +39,7 @@ std::optional<Cause> expiry_before(const Observation& seen, state::SendRef send,
     const std::int64_t* stamped = sim::lookup(outside.timestamps_ms, previous);
     if (!stamped) return std::nullopt;
     const std::int64_t idle_ms =
-        sim::whole_ms(outside.attempts.at(batch->last_sent).at.since_origin()) - *stamped;
+        sim::whole_ms(last_arrival(seen, *batch).since_origin()) - *stamped;
     const NodeSetup* node = sim::find_by(seen.setup().nodes, batch->last_broker, &NodeSetup::id);
     if (!node || !node->timeouts || idle_ms < sim::whole_ms(node->timeouts->producer_id_expiration))
         return std::nullopt;

@@ -31,6 +31,29 @@ void add_missed_tombstone(Observation& seen, state::SendRef send,
     }
 }
 
+/// From outside, we see neither the cleaner nor the replica's log, but only its time outside the
+/// ISR.
+void add_missed_tombstone_from_outside(Observation& seen, state::SendRef send,
+                                       const state::RecordLocation& location, sim::Instant sent) {
+    const std::string& name = seen.ledger().partition_name(location.partition);
+    const auto partition = seen.trackers().outside.partitions.find(name);
+    const state::SentBatch* batch = seen.ledger().sends().batch_of(send);
+    if (partition == seen.trackers().outside.partitions.end() || !batch ||
+        !seen.run().may_compact(name))
+        return;
+    const sim::Instant removable = sent + seen.run().delete_retention(name);
+    for (const OutsideView::Absence& each : partition->second.absences) {
+        if (batch->ended < each.last_fetch || !each.leads_later || *each.ended_at < removable)
+            continue;
+        return add_missing_tombstone(
+            seen, send, location,
+            {std::min(each.last_fetch, seen.ledger().sends().at(send).invoked),
+             fmt::format("{} was outside the ISR until compaction could remove a tombstone, and "
+                         "became the leader later",
+                         seen.setup().node_name(each.broker))});
+    }
+}
+
 void add_revived_members(Observation& seen) {
     for (const RevivedMembers::Revival& each : seen.trackers().revived_members.all()) {
         seen.add({Anomaly::kReplicaInvariant}, {.group = each.group},
@@ -45,9 +68,11 @@ void add_revived_members(Observation& seen) {
 void observe_tombstone_compacted_before_copy(Observation& seen) {
     add_revived_members(seen);
     if (!seen.wants(kOfMissingTombstones)) return;
+    const auto add =
+        seen.setup().sees_nodes ? add_missed_tombstone : add_missed_tombstone_from_outside;
     for (const auto& [send, sent] : seen.ledger().sends().tombstones()) {
         for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send))
-            add_missed_tombstone(seen, send, each, sent);
+            add(seen, send, each, sent);
     }
 }
 
@@ -73,6 +98,7 @@ const Caveat kTombstoneCompactedBeforeCopy{
              .scenario = "tombstone_compacted_before_copy",
              .cause_in = CausePlace::kNodes},
     .explains = kOfMissingTombstones | Anomalies{Anomaly::kReplicaInvariant},
-    .observe = observe_tombstone_compacted_before_copy};
+    .observe = observe_tombstone_compacted_before_copy,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -16,7 +16,7 @@ void OutsideView::on_event(const Events& event) {
             event.id, Attempt{event.at, sent->producer_id.value_or(-1),
                               sent->producer_epoch.value_or(-1), sent->base_sequence.value_or(-1)});
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
-        on_partition(*changed, event.id);
+        on_partition(*changed, event);
     } else if (const auto* lost = event.as<sim::HostLostPower>()) {
         on_disk_fault(lost->host, false, event.id);
     } else if (const auto* wiped = event.as<sim::HostWiped>()) {
@@ -25,6 +25,8 @@ void OutsideView::on_event(const Events& event) {
         if (fetched->require_stable) return;
         unstable_fetches.push_back({std::string(fetched->group), std::string(fetched->partition),
                                     event.id, last_coordinator_});
+    } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
+        if (set->reason == model::PositionReason::kReset) resets.emplace(event.id, event.at);
     } else if (const auto* send = event.as<model::SendInvoked>()) {
         timestamps_ms.emplace(event.id, sim::whole_ms(event.at.since_origin()) - send->age_ms);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {
@@ -52,29 +54,62 @@ void OutsideView::on_event(const Events& event) {
 
 void OutsideView::on_message(const Events& event, const std::string& process) {
     if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->api == "OffsetCommit" && sent->side == model::MessageSide::kResponse) {
+            auto& waiting = commits_[{process, sent->peer}].waiting;
+            const auto own = std::ranges::find_if(
+                waiting, [&](const auto& each) { return each.first == sent->correlation_id; });
+            if (own != waiting.end()) waiting.erase(waiting.begin(), own + 1);
+        }
         if (sent->side != model::MessageSide::kRequest) return;
         if (sent->api == "WriteTxnMarkers") marker_senders.emplace(event.id, process);
-        if (sent->api == "OffsetCommit" && event.about.message)
-            commits_in_flight_.emplace(*event.about.message,
-                                       LateCommit{process, event.id, event.id});
+        if ((sent->api == "OffsetCommit" || sent->api == "Produce") && event.about.message)
+            in_flight_.try_emplace(*event.about.message, process, event.id);
         return;
     }
     const auto& got = *event.as<model::MessageReceived>();
-    if (got.api == "Fetch" && got.side == model::MessageSide::kResponse) {
+    if (got.api == "Fetch" && got.side == model::MessageSide::kRequest) {
+        last_fetches_.insert_or_assign({process, got.peer}, event.id);
+    } else if (got.api == "Fetch") {
         if (!uninformed_.contains(process)) return;
         for (const std::string& voter : run_.voters()) {
             if (run_.processes().find(voter).host == got.peer) uninformed_.erase(process);
         }
     } else if (got.api == "OffsetFetch" && got.side == model::MessageSide::kResponse) {
         last_coordinator_ = got.peer;
+    } else if (got.api == "Produce" && event.about.message) {
+        if (const auto request = in_flight_.extract(*event.about.message))
+            produce_arrivals.emplace(request.mapped(), event.at);
     } else if (got.api == "OffsetCommit" && event.about.message) {
-        const auto request = commits_in_flight_.extract(*event.about.message);
+        const auto request = in_flight_.extract(*event.about.message);
         if (!request) return;
-        const LateCommit& commit = request.mapped();
-        const auto [newest, is_first] = newest_commits_.try_emplace({commit.client, process}, 0);
-        if (commit.sent < newest->second)
-            late_commits.push_back({commit.client, commit.sent, event.id});
-        newest->second = std::max(newest->second, commit.sent);
+        const auto& [client, sent] = request.mapped();
+        auto& [newest_sent, waiting] = commits_[{process, got.peer}];
+        if (sent < newest_sent) late_commits.push_back({client, sent, event.id});
+        if (!waiting.empty())
+            late_commits.push_back({client, waiting.front().second, event.id, true});
+        newest_sent = std::max(newest_sent, sent);
+        waiting.emplace_back(got.correlation_id, sent);
+    }
+}
+
+void OutsideView::note_absences(Partition& partition, const LossOracle::PartitionState& before,
+                                const sim::Event& event) const {
+    const LossOracle::PartitionState& now = partition.state;
+    // A replica that is elected from outside the ISR has not copied the leader's log.
+    std::erase_if(partition.absences,
+                  [&](const Absence& each) { return !each.ended_at && now.leader == each.broker; });
+    for (Absence& each : partition.absences) {
+        if (!each.ended_at && now.isr.contains(each.broker)) each.ended_at = event.at;
+        if (now.leader == each.broker) each.leads_later = true;
+    }
+    const std::string leader = run_.setup().node_name(before.leader.value_or(-1));
+    for (const std::int32_t broker : before.isr) {
+        if (now.isr.contains(broker)) continue;
+        const auto host = run_.processes().find(run_.setup().node_name(broker)).host;
+        const bool is_follower = before.leader && before.leader != broker && host;
+        const auto fetch = is_follower ? last_fetches_.find({leader, *host}) : last_fetches_.end();
+        partition.absences.push_back(
+            {broker, fetch == last_fetches_.end() ? event.id : fetch->second});
     }
 }
 
@@ -103,7 +138,7 @@ void OutsideView::note_leader(const std::string& name, Partition& partition, sim
     partition.affected.erase(leader);
 }
 
-void OutsideView::on_partition(const model::PartitionChanged& payload, sim::EventId event) {
+void OutsideView::on_partition(const model::PartitionChanged& payload, const sim::Event& event) {
     const std::string name = label_in(payload);
     const LossOracle::PartitionState* now = run_.losses().in_force(name);
     if (!now) return;
@@ -112,8 +147,9 @@ void OutsideView::on_partition(const model::PartitionChanged& payload, sim::Even
     const std::int32_t leader = payload.leader.value_or(-1);
     if (partition.left_behind.contains(leader))
         losses.push_back(
-            {name, 0, 0, leader, payload.leader_epoch, event, Loss::Cause::kStaleMinIsr});
-    note_leader(name, partition, event);
+            {name, 0, 0, leader, payload.leader_epoch, event.id, Loss::Cause::kStaleMinIsr});
+    note_leader(name, partition, event.id);
+    note_absences(partition, before, event);
     for (const std::int32_t broker : now->isr) {
         const bool is_back =
             !before.isr.contains(broker) || (broker == leader && payload.leader_elected);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -18,7 +19,7 @@ public:
         EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
                 sim::HostWiped, sim::ProcessStarted, model::FaultBegan, model::MessageSent,
                 model::MessageReceived, model::ProducerBatchSent, model::ConsumerRebalanceEnded,
-                model::CommittedOffsetFetched, model::SendInvoked>;
+                model::CommittedOffsetFetched, model::SendInvoked, model::ConsumerPositionSet>;
 
     struct Attempt {
         sim::Instant at;
@@ -28,6 +29,8 @@ public:
     struct LateCommit {
         std::string client;
         sim::EventId sent, received;
+        /// If true, it arrived in order, but had no response yet when a later one was `received`.
+        bool was_waiting = false;
     };
     /// A member of the latest generation of its group.
     struct Member {
@@ -44,6 +47,13 @@ public:
         sim::EventId event;
         sim::HostId coordinator;
     };
+    /// A time in which a replica was outside the ISR.
+    struct Absence {
+        std::int32_t broker;
+        sim::EventId last_fetch;  // Its last request to the leader while it was in the ISR.
+        std::optional<sim::Instant> ended_at = std::nullopt;
+        bool leads_later = false;  // It returned as a follower, and was elected afterwards.
+    };
     struct Partition {
         LossOracle::PartitionState state{.leader_epoch = -1};
         /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
@@ -52,6 +62,7 @@ public:
         std::map<std::int32_t, sim::EventId> affected;
         /// The replicas that entered the ELR while the leader had an old min.insync.replicas.
         std::set<std::int32_t> left_behind;
+        std::vector<Absence> absences;
     };
 
     /// Requires: `run` outlives this object, and receives each event first.
@@ -66,20 +77,33 @@ public:
     std::map<std::string, Member> members;     // By process.
     /// Each record's timestamp, relative to the start of the run, by the event send_invoked.
     std::map<sim::EventId, std::int64_t> timestamps_ms;
+    /// The time at which each Produce request arrived, by its client and the event that sent it.
+    std::map<std::pair<std::string, sim::EventId>, sim::Instant> produce_arrivals;
     std::vector<LateCommit> late_commits;
     std::vector<Fetch> unstable_fetches;
+    std::map<sim::EventId, sim::Instant> resets;  // The times at which auto.offset.reset applied.
     std::map<sim::EventId, std::string> marker_senders;  // By WriteTxnMarkers request.
 
 private:
     void on_message(const Events& event, const std::string& process);
-    void on_partition(const model::PartitionChanged& payload, sim::EventId event);
+    void on_partition(const model::PartitionChanged& payload, const sim::Event& event);
+    void note_absences(Partition& partition, const LossOracle::PartitionState& before,
+                       const sim::Event& event) const;
     void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
     void note_leader(const std::string& name, Partition& partition, sim::EventId event);
 
     const RunState& run_;
-    std::map<sim::MessageId, LateCommit> commits_in_flight_;
-    /// The sending of the newest commit that has arrived, by client and broker.
-    std::map<std::pair<std::string, std::string>, sim::EventId> newest_commits_;
+    /// The client and the sending of each OffsetCommit and Produce request.
+    std::map<sim::MessageId, std::pair<std::string, sim::EventId>> in_flight_;
+    /// The commits that a broker has received from a host.
+    struct Commits {
+        sim::EventId newest_sent{0};
+        /// The correlation id and the sending of those that follow the last one with a response.
+        std::deque<std::pair<std::int64_t, sim::EventId>> waiting;
+    };
+    std::map<std::pair<std::string, sim::HostId>, Commits> commits_;
+    /// The arrival of the newest Fetch request, by its receiver and its sender.
+    std::map<std::pair<std::string, sim::HostId>, sim::EventId> last_fetches_;
     sim::HostId last_coordinator_{0};  // The sender of the last OffsetFetch response.
     sim::EventId controller_changed_{0};
     /// The brokers that have fetched no metadata since min.insync.replicas was changed.

@@ -412,5 +412,41 @@ TEST_F(UpgradedGroupTest, has_to_keep_the_owners_in_any_other_rebalance) {
     EXPECT_EQ(status_after_rebalance_from("Stable"), "violated*");
 }
 
+/// Two commits reach the coordinator in order, but the first one takes effect last.
+std::string status_after_overtaken_commit(bool is_given_up) {
+    RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
+    setup.sees_nodes = false;
+    GroupScript script(setup);
+    const auto send = [&](std::int32_t offset) {
+        const auto side = model::MessageSide::kRequest;
+        const sim::MessageId id(static_cast<std::uint64_t>(offset));
+        const std::int64_t number = script.begin_commit("consumer-1", offset);
+        script.tell("consumer-1",
+                    model::MessageSent{"OffsetCommit", side, sim::HostId(0), offset, 50, {}}, {},
+                    id);
+        script.tell("broker-1",
+                    model::MessageReceived{"OffsetCommit", side, sim::HostId(1), offset, 50}, {},
+                    id);
+        return number;
+    };
+    script.write(5);
+    script.take("consumer-1", 0);
+    script.work("consumer-1", 0, 5);
+    const std::int64_t first = send(3);
+    if (is_given_up)
+        script.end_commit("consumer-1", first, 3, model::CommitOutcome::kUnknown,
+                          "REQUEST_TIMED_OUT");
+    script.end_commit("consumer-1", send(5), 5, model::CommitOutcome::kOk);
+    script.give_back("consumer-1");
+    script.take("consumer-2", 3);
+    script.end(5);
+    return script.status(Property::kCommitMonotonic);
+}
+
+TEST(LateOffsetCommit, may_wait_in_the_broker_only_if_the_member_has_given_it_up) {
+    EXPECT_EQ(status_after_overtaken_commit(true), "violated late-offset-commit");
+    EXPECT_EQ(status_after_overtaken_commit(false), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -43,6 +43,7 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "more-than-five-batches",
     "node-cannot-start",
     "offset-fetch-below-high-watermark",
+    "offsets-removed",
     "offsets-reset",
     "poison-record",
     "processing-exceeds-poll-interval",
@@ -60,6 +61,7 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "stale-min-isr",
     "static-leader-misses-partitions",
     "static-member-skips-second-round",
+    "tombstone-compacted-before-copy",
     "too-few-replicas",
     "transaction-timeout-above-maximum",
     "transactional-id-shared",
@@ -178,6 +180,10 @@ const Withheld kWithheld[]{
          return sent && sent->base_sequence == 5;
      }},
     {"offset-fetch-below-high-watermark", is_later_election},
+    {"offsets-removed", nullptr,
+     [](checkers::RunConfig& setup) {
+         setup.cluster.offsets_retention = sim::Duration::seconds(90);
+     }},
     {"processing-exceeds-transaction-timeout", nullptr,
      [](checkers::RunConfig& setup) {
          for (auto& each : setup.producers) each.transaction_timeout = sim::Duration::seconds(60);
@@ -188,6 +194,12 @@ const Withheld kWithheld[]{
      [](checkers::RunConfig& setup) {
          for (checkers::NodeSetup& node : setup.nodes)
              node.timeouts->producer_id_expiration = sim::Duration::seconds(86'400);
+     }},
+    {"tombstone-compacted-before-copy", is_later_election},
+    {"tombstone-compacted-before-copy",
+     [](const sim::Event& event) {
+         const auto* changed = event.as<model::PartitionChanged>();
+         return changed && !changed->leader_elected;
      }},
     {"stale-min-isr", is_any<model::FaultBegan>},
     {"stale-min-isr", nullptr,
@@ -249,6 +261,27 @@ TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {
     plan.cluster.settings["producer.id.expiration.ms"] = "60000";
     plan.producers.front().timestamps = {{.distance = sim::Duration::seconds(-7200)}};
     EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "producer-id-expired"));
+}
+
+TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_at_the_arrival_of_a_late_attempt) {
+    const std::vector<std::string> settings{
+        "producer.0.every=400ms", R"(producer.0.config."request.timeout.ms"=1000)",
+        R"(cluster.config."producer.id.expiration.ms"=2000)",
+        R"(fault=[{at="1s",message={api="Produce",nth=1,fate="delay",by="6s"}},)"
+        R"({at="2500ms",pause="producer-1",for="9s"}])"};
+    const Scenario scenario = read_library_file("producer_state_lost", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    EXPECT_EQ(verdict.find("delivery.at-most-once")->caveat,
+              checkers::find_caveat("producer-id-expired"));
+}
+
+TEST(CaveatsFromOutside, do_not_blame_compaction_for_a_replica_that_was_elected_outside_the_isr) {
+    const std::vector<std::string> settings{"variant=elect_outside_isr", "phases.faults=16s",
+                                            R"(fault.1={at="8s",crash="broker-1",for="5s"})"};
+    const Scenario scenario = read_library_file("tombstone_compacted_before_copy", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    EXPECT_TRUE(verdict.find("delivery.at-least-once")->has_violation());
+    EXPECT_FALSE(names_caveat(verdict, "tombstone-compacted-before-copy"));
 }
 
 /// The broker restarts as in the scenario of the caveat, but it accepts the retries as new batches.

@@ -88,7 +88,8 @@ bool is_inside_node(const sim::Event& event, const RunState& run) {
                           event.as<model::PartitionChanged>() || event.as<model::TopicDeleted>() ||
                           event.as<model::ControllerActivated>() ||
                           event.as<model::ControllerResigned>() || event.as<model::NodeKilled>() ||
-                          event.as<model::NodeBecameReady>() || event.as<model::NodeRolled>();
+                          event.as<model::NodeFailed>() || event.as<model::NodeBecameReady>() ||
+                          event.as<model::NodeRolled>();
     return !is_shown && event.emitter &&
            run.setup().is_node(run.trace().name(event.emitter->process)) &&
            !WorldEvents::lists(event.kind);

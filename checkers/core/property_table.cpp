@@ -142,4 +142,9 @@ const PropertyRow* find_property(std::string_view name) {
     return sim::find_by(kPropertyTable, name, &PropertyRow::name);
 }
 
+bool is_liveness(std::string_view name) {
+    const PropertyRow* row = find_property(name);
+    return row && row->category == PropertyCategory::kLiveness;
+}
+
 }  // namespace assize::checkers

@@ -58,5 +58,6 @@ PropertyCategory category_of(Property property);
 bool needs_nodes(Property property);
 /// Returns null if no guarantee has this name.
 const PropertyRow* find_property(std::string_view name);
+bool is_liveness(std::string_view name);
 
 }  // namespace assize::checkers

@@ -73,6 +73,14 @@ std::string holding(const StoredLog& log, std::int64_t offset) {
                        record->leader_epoch);
 }
 
+std::string difference_at(std::int64_t offset, const StoredLog& one, const StoredLog& other) {
+    const StoredRecord *own = one.at(offset), *others = other.at(offset);
+    if (!others || own->leader_epoch != others->leader_epoch || parse_send_value(own->identity))
+        return holding(one, offset) + ", and " + holding(other, offset);
+    return fmt::format("{} and {} have different records from leader epoch {}", one.of->broker,
+                       other.of->broker, own->leader_epoch);
+}
+
 /// Returns the first offset at which `other` lacks a record of `one`, or has a different record.
 std::optional<std::int64_t> first_mismatch(const PartitionFiles& partition, const StoredLog& one,
                                            const StoredLog& other) {
@@ -101,7 +109,7 @@ void compare_replicas(const PartitionFiles& partition, std::vector<const StoredL
             if (!at) continue;
             PropertyVerdict found;
             found.expected = "the in-sync replicas have the same records in their files";
-            found.observed = holding(*one, *at) + ", and " + holding(*other, *at);
+            found.observed = difference_at(*at, *one, *other);
             found.summary = fmt::format("the in-sync replicas of {} differ at offset {}: {}",
                                         partition.name, *at, found.observed);
             found.subjects = {{"records", partition.name, *at, *at + 1}};

@@ -164,8 +164,9 @@ private:
                 clients.insert(each.client);
                 times += each.times;
             }
+            const std::string call = first.call + (first.call.ends_with('s') ? " call" : "");
             const std::string clause =
-                fmt::format("{} of {} failed with {}{}{}", count_of(times, first.call),
+                fmt::format("{} of {} failed with {}{}{}", count_of(times, call),
                             clients.size() > 2 ? count_of(std::ssize(clients), "client")
                                                : listed({clients.begin(), clients.end()}),
                             first.error, first.cause.empty() ? "" : ", because ", first.cause);

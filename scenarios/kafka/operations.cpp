@@ -6,7 +6,9 @@
 #include "model/rpc/client.h"
 #include "model/rpc/resolve.h"
 #include "model/wire/messages/add_raft_voter.h"
+#include "model/wire/messages/alter_replica_log_dirs.h"
 #include "model/wire/messages/api_versions.h"
+#include "model/wire/messages/describe_log_dirs.h"
 #include "model/wire/messages/describe_quorum.h"
 #include "model/wire/messages/remove_raft_voter.h"
 #include "model/wire/messages/update_features.h"
@@ -141,6 +143,35 @@ Operations::Outcome Operations::set_feature(sim::Fiber& fiber, const fault::SetF
             fmt::format("the controller has set {} to level {}", feature.name, level);
         return {};
     });
+}
+
+Operations::Outcome Operations::move_log(sim::Fiber& fiber, const std::string& broker,
+                                         const model::TopicPartition& partition) {
+    namespace wire = model::wire;
+    const std::vector<sim::Address> all = cluster_.bootstrap();
+    model::rpc::Client client(*sim::find_by(all, cluster_.host(broker).id(), &sim::Address::host),
+                              {.client_id = "operator", .request_timeout = 2_s});
+    wire::DescribeLogDirsRequest describe;
+    describe.topics.emplace().push_back({partition.topic, {partition.partition}});
+    const auto described = client.call(fiber, describe, 2);
+    if (!described) return sim::Failure(broker + " did not respond");
+    bool has_replica = false;
+    std::string other;
+    for (const auto& directory : described->results) {
+        const bool has_it = std::ranges::any_of(
+            directory.topics, [](const auto& topic) { return !topic.partitions.empty(); });
+        has_replica = has_replica || has_it;
+        if (!has_it && directory.error_code == wire::ErrorCode::kNone) other = directory.log_dir;
+    }
+    if (!has_replica) return sim::Failure(broker + " has no such replica in a usable directory");
+    if (other.empty()) return sim::Failure(broker + " has no other usable directory in log.dirs");
+    const auto moved = client.call(
+        fiber,
+        wire::AlterReplicaLogDirsRequest{{{other, {{partition.topic, {partition.partition}}}}}}, 2);
+    if (!moved) return sim::Failure(broker + " did not respond");
+    const wire::ErrorCode error = moved->results.at(0).partitions.at(0).error_code;
+    if (error == wire::ErrorCode::kNone) return {};
+    return sim::Failure(fmt::format("{} responded with {}", broker, to_string(error)));
 }
 
 std::function<void()> Operations::impair_store(const std::vector<std::string>& brokers,

@@ -29,6 +29,8 @@ public:
         return change_voter(fiber, node, Role::kObserver);
     }
     Outcome set_feature(sim::Fiber& fiber, const fault::SetFeature& feature) override;
+    Outcome move_log(sim::Fiber& fiber, const std::string& broker,
+                     const model::TopicPartition& partition) override;
     NextRestarts migrate(fault::Migrate::Stage goal) override {
         return migration_.step_towards(goal);
     }

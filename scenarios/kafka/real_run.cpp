@@ -9,6 +9,8 @@
 #include "scenarios/kafka/clients/driver_jar.h"
 #include "scenarios/kafka/clients/java_clients.h"
 #include "scenarios/kafka/clients/share_groups.h"
+#include "scenarios/kafka/hooks/rewritten_jars.h"
+#include "scenarios/kafka/hooks/run_hooks.h"
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/real_cluster.h"
 #include "scenarios/kafka/rejections.h"
@@ -76,12 +78,23 @@ sim::Result<std::map<std::string, Distribution>, std::string> releases_of_nodes(
     return releases;
 }
 
-sim::Result<void, std::string> warm_up_all(const Plan& plan, const Progress& progress) {
-    const auto releases = TRY(releases_of_nodes(plan));
-    for (const auto& [name, found] : releases) TRY(warm_jvm(found, {}, progress));
-    if (!plan.clients) return {};
-    const KafkaChoice choice = TRY(parse_kafka_choice(*plan.clients, true));
-    TRY(warm_jvm(TRY(find_distribution(choice, plan.cluster)), {}, progress));
+/// Returns all releases of the nodes and the clients, with the plan's kind of jars.
+sim::Result<std::vector<Distribution>, std::string> all_releases(const Plan& plan,
+                                                                 const Progress& progress = {}) {
+    std::vector<Distribution> all;
+    const auto of_nodes = TRY(releases_of_nodes(plan));
+    for (const auto& [name, found] : of_nodes) all.push_back(found);
+    if (plan.clients) {
+        const KafkaChoice choice = TRY(parse_kafka_choice(*plan.clients, true));
+        all.push_back(TRY(find_distribution(choice, plan.cluster)));
+    }
+    for (Distribution& each : all) each = TRY(with_jars(each, jars_of(plan), progress));
+    return all;
+}
+
+sim::Result<void, std::string> warm_up_all(const std::vector<Distribution>& releases,
+                                           const Progress& progress) {
+    for (const Distribution& each : releases) TRY(warm_jvm(each, {}, progress));
     return {};
 }
 
@@ -96,7 +109,7 @@ public:
 private:
     sim::Result<void, std::string> prepare_nodes();
     sim::Result<void, std::string> prepare_clients(const Distribution& jars);
-    sim::Result<supervisor::Sandbox, std::string> jvm_of_nodes(const Distribution& release) const;
+    sim::Result<supervisor::Sandbox, std::string> jvm_of_nodes(const Distribution& original);
     void note_release(const std::string& choice, const Distribution& release);
     ClusterResult make_cluster(sim::Simulation& simulation);
     void add_findings(RunResult& result);
@@ -109,6 +122,7 @@ private:
     os::PrivateFolder temporary_;
     os::PrivateFolder sockets_;  // Null in real time.
     Distribution kafka_;
+    RunHooks hooks_;
     std::unique_ptr<Nodes> nodes_;  // Null if the cluster is simulated.
     std::optional<supervisor::EventLoop> loop_;
     std::optional<supervisor::Supervisor> supervisor_;
@@ -150,16 +164,21 @@ sim::Result<void, std::string> RealRun::prepare() {
 sim::Result<void, std::string> RealRun::prepare_clients(const Distribution& jars) {
     const std::filesystem::path& folder = options_.nodes_folder;
     TRY(write_logging_settings(folder));
-    clients_.emplace(
-        plan_, TRY(target_.has_warm_jvms ? warm_jvm(jars, folder) : prepare_driver(jars, folder)),
-        folder);
+    const Distribution release = TRY(with_jars(jars, jars_of(plan_)));
+    supervisor::Sandbox jvm =
+        TRY(target_.has_warm_jvms ? warm_jvm(release, folder) : prepare_driver(release, folder));
+    TRY(hooks_.connect(release, jvm, folder));
+    clients_.emplace(plan_, std::move(jvm), folder);
     return {};
 }
 
-sim::Result<supervisor::Sandbox, std::string> RealRun::jvm_of_nodes(
-    const Distribution& release) const {
-    if (target_.has_warm_jvms) return warm_jvm(release, options_.nodes_folder);
-    return Nodes::cold_jvm(release, options_.nodes_folder, clock_);
+sim::Result<supervisor::Sandbox, std::string> RealRun::jvm_of_nodes(const Distribution& original) {
+    const std::filesystem::path& folder = options_.nodes_folder;
+    const Distribution release = TRY(with_jars(original, jars_of(plan_)));
+    supervisor::Sandbox jvm = TRY(target_.has_warm_jvms ? warm_jvm(release, folder)
+                                                        : Nodes::cold_jvm(release, folder, clock_));
+    TRY(hooks_.connect(release, jvm, folder));
+    return jvm;
 }
 
 void RealRun::note_release(const std::string& choice, const Distribution& release) {
@@ -220,10 +239,10 @@ ClusterResult RealRun::make_cluster(sim::Simulation& simulation) {
 }
 
 RunResult RealRun::go() {
-    options_.real =
-        RealProcesses{options_.real_time ? os::date_shift_of_now() : sim::Duration::zero(),
-                      std::bind_front(&RealRun::make_cluster, this),
-                      clients_ ? &*clients_ : nullptr, share_groups_ ? &*share_groups_ : nullptr};
+    options_.real = RealProcesses{
+        options_.real_time ? os::date_shift_of_now() : sim::Duration::zero(),
+        std::bind_front(&RealRun::make_cluster, this), clients_ ? &*clients_ : nullptr,
+        share_groups_ ? &*share_groups_ : nullptr, hooks_.empty() ? nullptr : &hooks_};
     if (share_groups_)
         options_.observers.push_back(std::bind_front(&ShareGroups::observe, &*share_groups_));
     options_.over_limit = [this, given = options_.over_limit](std::uint64_t events) {
@@ -241,6 +260,10 @@ void RealRun::add_findings(RunResult& result) {
     target_.nodes_cpu_ns = (supervisor_ ? supervisor_->cpu_time : nodes_->cpu_time()).nanoseconds();
     target_.is_replayable = supervisor_ && supervisor_->is_repeatable;
     result.target = target_;
+    if (plan_.kafka.jars == Jars::kCoverage) {
+        const std::string& release = plan_.on ? *plan_.on : *plan_.clients;
+        result.coverage = hooks_.probes_of(sim::value_or(target_.jars_sha256, release, ""));
+    }
     if (share_groups_) std::ranges::copy(share_groups_->notes(), std::back_inserter(result.notes));
     std::ranges::move(notes_, std::back_inserter(result.notes));
     if (nodes_)
@@ -265,10 +288,13 @@ void RealRun::add_findings(RunResult& result) {
 }  // namespace
 
 sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& progress) {
+    lift_soft_limits();
+    // A run without the stalls must have the same jars, or it would not show what they change.
+    if (jars_of(plan) != Jars::kOriginal) plan.kafka.jars = jars_of(plan);
+    const std::vector<Distribution> releases = TRY(all_releases(plan, progress));
     std::optional<Jvms>& jvms = plan.kafka.jvms;
     if (jvms == Jvms::kCold) return "";
-    lift_soft_limits();
-    const auto warm = warm_up_all(plan, progress);
+    const auto warm = warm_up_all(releases, progress);
     if (!warm && jvms) {
         return sim::Failure(
             fmt::format("the plan needs warm JVMs, but {}\nFor another run on cold JVMs, use "
@@ -277,6 +303,24 @@ sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& pr
     }
     jvms = warm ? Jvms::kWarm : Jvms::kCold;
     return warm ? "" : "the JVMs start cold, which is much slower, because " + warm.error();
+}
+
+sim::Result<std::vector<FileError>, std::string> unknown_places(const Plan& plan,
+                                                                std::string_view path,
+                                                                const Progress& progress) {
+    std::vector<FileError> errors;
+    if (std::ranges::none_of(plan.faults, stalls_thread)) return errors;
+    const std::vector<Distribution> releases = TRY(all_releases(plan, progress));
+    const auto places = sim::collect<std::vector<CodePlace>>(releases, places_of);
+    for (const FaultPlan& each : plan.faults) {
+        const auto* stall = std::get_if<fault::StallThread>(&each.action);
+        const auto has_it = [&](const auto& own) { return find_places(own, *stall).has_value(); };
+        if (!stall || std::ranges::any_of(places, has_it)) continue;
+        errors.push_back({std::string(path), each.line, each.line > 0 ? 1 : 0,
+                          fmt::format("in Kafka {}, {}", releases.front().version,
+                                      find_places(places.front(), *stall).error())});
+    }
+    return errors;
 }
 
 RunResult run_on_kafka(const Plan& plan, RunOptions options) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "scenarios/kafka/nodes/distribution.h"
+#include "scenarios/plan/format/file_error.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 
@@ -16,9 +17,15 @@ namespace assize::scenarios::real {
 /// in this thread.
 RunResult run_on_kafka(const Plan& plan, RunOptions options);
 
-/// Sets KafkaPlan::jvms, unless the plan has chosen, and warms up the JVMs that the plan needs.
+/// Returns an error for each stall whose place is in none of the plan's releases.
+/// Fails: A release is missing, or with_jars() fails.
+sim::Result<std::vector<FileError>, std::string> unknown_places(const Plan& plan,
+                                                                std::string_view path,
+                                                                const Progress& progress = {});
+
+/// Sets KafkaPlan::jvms and KafkaPlan::jars, unless the plan has chosen, and prepares such JVMs.
 /// Returns a note if they must start cold instead, and an empty string otherwise.
-/// Fails: The plan asks for warm JVMs, and warm_jvm() fails.
+/// Fails: with_jars() fails, or the plan asks for warm JVMs and warm_jvm() fails.
 /// Requires: Virtual time is available, and no simulation exists in this thread.
 sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& progress = {});
 

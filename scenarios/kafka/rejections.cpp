@@ -72,6 +72,22 @@ std::string_view missing_for(const FaultAction& action, const Plan& plan) {
         return "it needs KRaft";
     if (std::holds_alternative<fault::Migrate>(action) && !plan.kafka.migration_controllers)
         return "it needs 'migration_controllers' in [kafka]";
+    const auto has_two_directories = [&](const model::NodeConfig& node) {
+        const auto config = model::config_of(plan.cluster, node);
+        return !config || config->log_dirs.size() > 1;
+    };
+    if (std::holds_alternative<fault::MoveLog>(action) &&
+        std::ranges::none_of(plan.cluster.nodes, has_two_directories))
+        return "it needs a broker with several log.dirs";
+    return {};
+}
+
+std::string_view missing_for_stall(const FaultAction& action, const Plan& plan) {
+    const auto* stall = std::get_if<fault::StallThread>(&action);
+    if (stall && plan.kafka.jars == Jars::kOriginal)
+        return "stall_thread needs rewritten jars, but kafka.jars is \"original\"";
+    if (stall && !plan.on && stall->target == fault::StallThread().target)
+        return "the nodes are simulated, so stall_thread needs a target such as \"clients\"";
     return {};
 }
 
@@ -203,6 +219,11 @@ std::vector<FileError> rejections_of_real_parts(const Plan& plan, std::string_vi
                                                 supervisor::Clock clock) {
     std::vector<FileError> rejections;
     if (plan.on) rejections = rejections_of(plan, path, clock);
+    for (const FaultPlan& each : plan.faults) {
+        if (const std::string_view why = missing_for_stall(each.action, plan); !why.empty())
+            rejections.push_back(
+                {std::string(path), each.line, each.line > 0 ? 1 : 0, std::string(why)});
+    }
     for (const auto& [scope, settings] : settings_in(plan)) {
         using enum model::config::Scope;
         if (!(scope == kBroker || scope == kTopic ? plan.on : plan.clients)) continue;

@@ -2,6 +2,7 @@
 
 // The parts of a plan that only real Kafka can run.
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -20,6 +21,14 @@ enum class Jvms : std::uint8_t {
     kCold,  // Each is a new process, as in production.
 };
 
+/// The jars of real nodes and clients. The same seed gives another run with each kind.
+enum class Jars : std::uint8_t {
+    kOriginal,
+    kStalls,    // They are rewritten so that a fault can stall a thread.
+    kCoverage,  // They also record which code was executed.
+};
+inline constexpr std::array kJarsWords{"original", "stalls", "coverage"};
+
 /// The table [kafka].
 struct KafkaPlan {
     /// If this is set, the quorum is dynamic (KIP-853). This many controllers with the lowest ids
@@ -33,6 +42,8 @@ struct KafkaPlan {
     std::optional<std::int32_t> migration_controllers = std::nullopt;
     /// If this is empty, the JVMs are warm where that is possible. The model ignores it.
     std::optional<Jvms> jvms = std::nullopt;
+    /// If this is empty, jars_of() chooses. The model ignores it.
+    std::optional<Jars> jars = std::nullopt;
     bool operator==(const KafkaPlan&) const = default;
 };
 

@@ -1,5 +1,6 @@
 #include "scenarios/plan/kafka_release.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <utility>
 
@@ -41,10 +42,18 @@ bool needs_kafka(const FaultPlan& fault) {
         action);
 }
 
+Jars jars_of(const Plan& plan) {
+    return plan.kafka.jars.value_or(
+        std::ranges::any_of(plan.faults, stalls_thread) ? Jars::kStalls : Jars::kOriginal);
+}
+
 std::string part_that_needs_kafka(const Plan& plan) {
     if (!plan.share_consumers.empty()) return "[[share_consumer]]";
-    if (plan.kafka != KafkaPlan{.jvms = plan.kafka.jvms}) return "the table [kafka]";
-    const FaultPlan* fault = sim::find_where(plan.faults, needs_kafka);
+    if (plan.kafka != KafkaPlan{.jvms = plan.kafka.jvms, .jars = plan.kafka.jars})
+        return "the table [kafka]";
+    const FaultPlan* fault = sim::find_where(plan.faults, [&](const FaultPlan& each) {
+        return stalls_thread(each) ? !plan.clients : needs_kafka(each);
+    });
     return fault ? "this " + std::string(name_of(fault->action)) : "";
 }
 

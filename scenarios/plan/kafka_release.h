@@ -18,7 +18,12 @@ void add_features_of_release(const std::string& version, model::ClusterConfig& c
 
 /// Returns true if the model cannot run the fault.
 bool needs_kafka(const FaultPlan& fault);
-/// Names the first part of the plan that the model cannot run, or returns an empty string.
+inline bool stalls_thread(const FaultPlan& fault) {
+    return std::holds_alternative<fault::StallThread>(fault.action);
+}
+/// Returns KafkaPlan::jars, or else the kind that the plan's faults need.
+Jars jars_of(const Plan& plan);
+/// Names the first part of the plan that needs real nodes, or returns an empty string.
 std::string part_that_needs_kafka(const Plan& plan);
 
 /// Returns the plan with simulated nodes and clients. `version` is the release of the plan's real

@@ -48,12 +48,12 @@ FaultAction aimed_at_copy(FaultAction action, std::string_view copy) {
 
 }  // namespace
 
-FaultDriver::FaultDriver(World& world, Operator& by, bool sees_nodes)
+FaultDriver::FaultDriver(World& world, Operator& by, bool sees_nodes, ThreadTraps* traps)
     : world_(world),
       operator_(by),
       down_counts_(world),
       node_restarts_(world, down_counts_),
-      tools_{world, down_counts_, by, nullptr, sees_nodes} {
+      tools_{world, down_counts_, by, nullptr, sees_nodes, traps} {
     if (watches_responses(world.plan())) watch_responses();
 }
 
@@ -174,8 +174,15 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
 }
 
 void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause) {
+    // Whatever the fault has prepared is undone when this function is destroyed.
+    auto awaited = std::exchange(course.awaited, nullptr);
     if (healed_ || course.withdrawn_at) return;
-    auto effect = effect_of(course.action ? *course.action : course.plan->action, tools_);
+    auto effect = awaited ? awaited()
+                          : effect_of(course.action ? *course.action : course.plan->action, tools_);
+    if (effect && effect->awaited) {
+        awaited = std::move(effect->awaited);
+        effect = awaited();
+    }
     if (effect && kind_of(course.plan->action).area != model::FaultArea::kNetwork &&
         std::ranges::any_of(effect->targets, is_external_client)) {
         effect = sim::Failure(std::string("only faults of the network affect real clients"));
@@ -187,6 +194,7 @@ void FaultDriver::try_to_begin(FaultProgress& course, std::optional<sim::EventId
     }
     course.state = FaultProgress::State::kTrying;
     course.why_not = effect.error();
+    course.awaited = std::move(awaited);
     sim::Simulation& simulation = world_.simulation();
     simulation.at(simulation.now() + kRetry,
                   [this, &course, cause] { try_to_begin(course, cause); });

@@ -60,7 +60,7 @@ class FaultDriver final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Requires: The arguments must outlive this object, and this object must exist as long as the
     /// simulation runs.
-    FaultDriver(World& world, Operator& by, bool sees_nodes);
+    FaultDriver(World& world, Operator& by, bool sees_nodes, ThreadTraps* traps);
     ~FaultDriver() override;
 
     /// Returns true if a fault of the plan selects responses by their API. The driver must then
@@ -159,6 +159,7 @@ private:
         /// application. This field holds the same action, but aimed only at the instance whose
         /// message triggered the fault.
         std::optional<FaultAction> action = std::nullopt;
+        decltype(Effect::awaited) awaited = {};
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();
         std::string why_not = {};  // Why the last attempt to start the fault failed.

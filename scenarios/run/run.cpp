@@ -284,7 +284,8 @@ bool Run::start_clients() {
 }
 
 void Run::prepare_faults() {
-    faults_ = std::make_unique<FaultDriver>(*world_, *operator_, options_.sees_nodes);
+    faults_ = std::make_unique<FaultDriver>(*world_, *operator_, options_.sees_nodes,
+                                            options_.real ? options_.real->traps : nullptr);
     if (!options_.external_clients) return;
     faults_->load(plan_.faults);
     options_.external_clients->begin(*faults_);

@@ -32,6 +32,7 @@ namespace assize::scenarios {
 class ClientLibrary;
 class ClusterUnderTest;
 class ExternalClients;
+class ThreadTraps;
 class World;
 struct RunResult;
 
@@ -75,6 +76,7 @@ struct RealProcesses {
         make_cluster;
     ClientLibrary* clients;  // Null if the clients are simulated.
     KafkaWorkload* workload = nullptr;
+    ThreadTraps* traps = nullptr;  // Null unless the jars are rewritten.
 };
 
 /// Adds what only the caller of run() knows to the inputs of the verdict. The result has no verdict
@@ -163,6 +165,9 @@ struct RunResult {
     std::uint64_t trace_hash = 0;
     RunStats stats;
     std::optional<reports::RealTarget> target = std::nullopt;  // Empty for a run on the model.
+    /// With Jars::kCoverage, the executed code of the nodes' release, or else of the clients'. See
+    /// real::HookFile::probes().
+    std::string coverage = {};
     /// Errors such as a topic that could not be created, a cluster that did not start, or a fault
     /// that had no effect.
     std::vector<RunError> errors = {};

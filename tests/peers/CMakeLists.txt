@@ -13,9 +13,11 @@ foreach(name IN ITEMS audit confirm java_clients junit real_hunt real_nodes real
                        ENVIRONMENT "PYTHONPATH=${modules}")
 endforeach()
 
-assize_script_test(peers_kafka_features SCRIPT kafka_features_test.py LABEL peers ARGUMENTS
-                   $<TARGET_FILE:assize>)
-set_tests_properties(peers_kafka_features PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)
+foreach(name IN ITEMS kafka_features stalls)
+  assize_script_test(peers_${name} SCRIPT ${name}_test.py LABEL peers ARGUMENTS
+                     $<TARGET_FILE:assize>)
+  set_tests_properties(peers_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)
+endforeach()
 
 # The programs mostly wait for Kafka's default timeouts.
 assize_script_test(peers_reproductions SCRIPT reproductions_test.py LABEL peers)

@@ -54,6 +54,29 @@ class RealHuntTest(unittest.TestCase):
         again = self.hunt(*shlex.split(kind["reproduce"])[1:])
         self.assertEqual(again["trace_hash"], found["trace_hash"])
 
+    def first_expected_run(self, name: str) -> str:
+        """Returns the output. The seed decides which pages survive the scenario's power loss."""
+        out = self.enterContext(tempfile.TemporaryDirectory())
+        for seed in range(2, 30):
+            done = subprocess.run([PROGRAM, "run", HUNTS / f"{name}.toml", "--on=kafka:4.4.0",
+                                   f"--seed={seed}", "--out", out],
+                                  capture_output=True, text=True, check=False)
+            if done.stdout.startswith(("VIOLATED", "STUCK")):
+                break
+        return " ".join(done.stdout.split())
+
+    def test_a_broker_that_cannot_start_is_not_said_to_have_shut_down(self):
+        text = self.first_expected_run("no_start_after_power_loss")
+        self.assertRegex(text, r"Error starting LogManager .*CorruptRecordException")
+        self.assertIn("exit status 1", text)
+        self.assertNotIn("(shut down)", text)
+
+    def test_a_restarted_coordinator_makes_its_replica_differ(self):
+        text = self.first_expected_run("restarted_coordinator_writes")
+        self.assertRegex(text, r"^VIOLATED: .* have different records from leader epoch 0")
+        # The run also has an outage, but its remedy is not known to help against the violation.
+        self.assertIn("knows no setting that helps", text)
+
     def test_a_failure_of_warm_jvms_is_repeated_on_cold_ones(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         text = (HUNTS / "follower_overflows_index.toml").read_text()

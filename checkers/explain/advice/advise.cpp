@@ -145,7 +145,15 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
         }
     }
     advice_rules::add_advice_for_causes(all, situation);
-    advice_rules::add_advice_for_outages(all, situation);
+    // No further run tests the advice for real nodes. If it were only about an outage, it would
+    // seem to be the remedy for the violation.
+    const auto breaks_safety = [](const PropertyVerdict& each) {
+        return each.has_violation() && each.guaranteed == Guaranteed::kYes &&
+               !is_liveness(each.name);
+    };
+    if (state.setup().sees_nodes || !all.empty() ||
+        std::ranges::none_of(verdict.properties, breaks_safety))
+        advice_rules::add_advice_for_outages(all, situation);
     for (Advice& each : all)
         each.cost = cost_of_change(
             each.key, std::atoll(each.proposed.c_str()) > std::atoll(each.present.c_str()));

@@ -57,7 +57,14 @@ sim::Duration SendsEnd::paused(const std::string& producer) const {
     const ProcessHistory::Process& process = processes_.find(producer);
     const sim::Duration under_way =
         process.paused ? clock_.now() - process.paused_since : sim::Duration::zero();
-    return process.paused_for + under_way;
+    return process.paused_for + under_way +
+           sim::value_or(stalls_, producer, Stalls()).until(clock_.now());
+}
+
+void SendsEnd::note_stall(const auto& fault, std::int32_t change, sim::Instant at) {
+    if (fault.action != "stall_thread") return;
+    Stalls& stalls = stalls_[fault.targets];
+    stalls = {stalls.active + change, at, stalls.until(at)};
 }
 
 sim::Duration SendsEnd::took(const std::string& producer, const Send& send) const {
@@ -69,6 +76,8 @@ void SendsEnd::on_event(const Events& event) {
         if (healed->whole) recovered_at_ = event.at;
         return;
     }
+    if (const auto* fault = event.as<model::FaultBegan>()) return note_stall(*fault, 1, event.at);
+    if (const auto* fault = event.as<model::FaultEnded>()) return note_stall(*fault, -1, event.at);
     if (const auto* failed = event.as<model::ProducerBatchFailed>())
         return note_partition(*failed, event);
     const auto* invoked = event.as<model::SendInvoked>();

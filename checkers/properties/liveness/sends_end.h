@@ -24,13 +24,15 @@ namespace assize::checkers {
 /// their coordinator. A transactional producer counts as stuck if initTransactions() has timed out,
 /// and the producer still has no id after all partitions have been writable for kTimeToResume.
 ///
-/// Time during which the producer's process is paused does not count. If a producer crashes, all
-/// its sends end. The result is undecided if the run ends before an open send reaches its deadline.
+/// Time during which the producer's process is paused, or one of its threads is stalled, does not
+/// count. If a producer crashes, all its sends end. The result is undecided if the run ends before
+/// an open send reaches its deadline.
 class SendsEnd final : public PropertyChecker {
 public:
     using Events = EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded,
                            model::ProducerBatchFailed, model::CallFailed, model::ProducerIdObtained,
-                           model::ProducerFailed, model::TransactionStateChanged>;
+                           model::ProducerFailed, model::TransactionStateChanged, model::FaultBegan,
+                           model::FaultEnded>;
 
     /// The time that a producer may need to resume after healing. request.timeout.ms and
     /// socket.connection.setup.timeout.max.ms both default to 30 s, and we allow twice that time.
@@ -69,6 +71,16 @@ private:
         /// that clients cannot reach.
         std::string unreachable = {};
     };
+    /// The stalls of the threads of one process.
+    struct Stalls {
+        std::int32_t active = 0;
+        sim::Instant changed_at = sim::Instant::origin();
+        sim::Duration before = sim::Duration::zero();  // The time with a stall until `changed_at`.
+
+        sim::Duration until(sim::Instant now) const {
+            return active > 0 ? before + (now - changed_at) : before;
+        }
+    };
     /// The producer's name and the number of the send.
     using Key = std::pair<std::string, std::int64_t>;
 
@@ -80,6 +92,7 @@ private:
     sim::Duration took(const std::string& producer, const Send& send) const;
     void note_partition(const model::ProducerBatchFailed& payload, const sim::Event& event);
     void check_progress(const model::SendEnded& event, Late send);
+    void note_stall(const auto& fault, std::int32_t change, sim::Instant at);
     void note_start(const Events& event);
     /// Returns how long a producer has been able to get its id. Returns std::nullopt if something
     /// has hindered it since the event `since`.
@@ -94,6 +107,7 @@ private:
     const RunClock& clock_;
     const ProcessHistory& processes_;
     std::map<Key, Send> open_;
+    std::map<std::string, Stalls> stalls_;  // By process.
     std::vector<Late> late_;
     std::int64_t ended_ = 0;
     std::optional<sim::Instant> recovered_at_;

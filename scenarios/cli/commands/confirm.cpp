@@ -18,9 +18,10 @@ void add_confirm(Command& command) {
                 "Try at most N seeds, until one shows the anomaly (default: 5)")
         ->check(CLI::Range(1, confirm::kMaxAttempts));
     command
-        .option("--on", "kafka:VERSION|kafka:FOLDER", options.on,
-                "The Kafka release, or the folder of a distribution (default: the one that the "
-                "plan names, or the release that the model follows)")
+        .option("--on", "kafka:VERSION|kafka:FOLDER", options.releases,
+                "The Kafka release, or the folder of a distribution; repeat it to compare releases "
+                "(default: the one that the plan names, or the release that the model follows)")
+        ->allow_extra_args(false)
         ->check([](const std::string& on) {
             const auto parsed = real::parse_kafka_choice(on);
             return parsed ? std::string() : parsed.error();

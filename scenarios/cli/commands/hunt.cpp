@@ -31,6 +31,29 @@ void add_systematic(Command& command, HuntSettings& options) {
         ->excludes(from_case->take_last());
 }
 
+void add_real_kafka(Command& command, HuntSettings& options) {
+    command.option(
+        "--on", "TARGET", options.on,
+        "Search in a real Kafka. TARGET is a version, such as kafka:4.4.0, or kafka:FOLDER");
+    command.option(
+        "--clients", "LIBRARY", options.clients,
+        "Use Kafka's own Java clients. LIBRARY is a version, such as java:4.4.0, or java:FOLDER");
+    command
+        .option("--screen", "N", options.screen,
+                "Simulate N plans to choose the plan of each real run (default: 24)")
+        ->check(CLI::Range(1, 500))
+        ->group(kHiddenOptions);
+    command
+        .option("--stalls", "N", options.stalls,
+                "Add up to N stalls of Kafka's threads to each run (default: 32 in random "
+                "clusters, and otherwise 0)")
+        ->check(CLI::Range(0, 60));
+    command.flag("--coverage", options.coverage,
+                 "Write a JaCoCo report on the code of Kafka that the runs have executed");
+    command.flag("--compare", options.compare,
+                 "Also fail if the model and the real processes behave differently");
+}
+
 }  // namespace
 
 void add_hunt(Command& command) {
@@ -74,19 +97,7 @@ void add_hunt(Command& command) {
     command.flag("--virtual-time", options.virtual_time,
                  "Run COMMAND in virtual time, so that long faults are fast and failures repeat");
     add_allow_commands(command);
-    command.option(
-        "--on", "TARGET", options.on,
-        "Search in a real Kafka. TARGET is a version, such as kafka:4.4.0, or kafka:FOLDER");
-    command.option(
-        "--clients", "LIBRARY", options.clients,
-        "Use Kafka's own Java clients. LIBRARY is a version, such as java:4.4.0, or java:FOLDER");
-    command
-        .option("--screen", "N", options.screen,
-                "Simulate N plans to choose the plan of each real run (default: 24)")
-        ->check(CLI::Range(1, 500))
-        ->group(kHiddenOptions);
-    command.flag("--compare", options.compare,
-                 "Also fail if the model and the real processes behave differently");
+    add_real_kafka(command, options);
     add_set(command, options.settings);
     // Replace the example in the help of --set. Without a scenario file, a hunt generates random
     // scenarios, and --set then accepts only a few keys.

@@ -113,44 +113,6 @@ sim::Result<void, std::string> check_versions(const Distribution& found, const K
         found.version, needed, found.java.string(), found.java_version));
 }
 
-sim::Result<void, std::string> fetch_jars(const std::string& version,
-                                          const std::filesystem::path& folder) {
-    const auto maven = program_in_path("mvn");
-    if (!maven) {
-        return sim::Failure(fmt::format(
-            "Maven is missing: there is no mvn in PATH to fetch Kafka {}. Install it (in Debian, "
-            "the package maven), or {}",
-            version, kFolderInstead));
-    }
-    TRY(os::write_whole_file(folder / "pom.xml", kPomOfKafka));
-    // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
-    // server.
-    const auto fetched =
-        run_to_end({maven->string(), "--batch-mode", "--quiet", "--strict-checksums",
-                    "-Dkafka.version=" + version,
-                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
-                    "-DoutputDirectory=" + folder.string()},
-                   {.file = (folder / "maven.log").string(), .folder = folder.string()});
-    if (fetched) return {};
-    return sim::Failure(fmt::format(
-        "Maven could not fetch Kafka {}: the network is missing, or Maven Central has no such "
-        "version. Without a network, {}. Maven wrote:\n{}",
-        version, kFolderInstead, fetched.error()));
-}
-
-/// Returns the jars in a folder, or in its libs/, ordered by name.
-std::vector<std::filesystem::path> jars_in(std::filesystem::path folder) {
-    std::error_code error;
-    if (std::filesystem::is_directory(folder / "libs", error)) folder /= "libs";
-    folder = std::filesystem::canonical(folder, error);
-    std::vector<std::filesystem::path> jars;
-    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
-        if (entry.path().extension() == ".jar") jars.push_back(entry.path());
-    }
-    std::ranges::sort(jars);
-    return jars;
-}
-
 /// Returns the version from the name of the broker's jar, such as kafka_2.13-4.4.0.jar.
 std::optional<std::string> version_of_jars(const std::vector<std::filesystem::path>& jars) {
     // The last match is used, because the main jar sorts after its -sources.jar and -test.jar.
@@ -188,6 +150,43 @@ std::filesystem::path derived_folder_of(const Distribution& found) {
 }
 
 }  // namespace
+
+sim::Result<void, std::string> fetch_jars(const MavenJars& jars,
+                                          const std::filesystem::path& folder) {
+    const auto maven = program_in_path("mvn");
+    if (!maven) {
+        return sim::Failure(fmt::format(
+            "Maven is missing: there is no mvn in PATH to fetch {}. Install it (in Debian, "
+            "the package maven), or {}",
+            jars.name, jars.alternative));
+    }
+    TRY(os::write_whole_file(folder / "pom.xml", jars.pom));
+    // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
+    // server.
+    const auto fetched =
+        run_to_end({maven->string(), "--batch-mode", "--quiet", "--strict-checksums",
+                    "-Dkafka.version=" + jars.kafka_version,
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                    "-DoutputDirectory=" + folder.string()},
+                   {.file = (folder / "maven.log").string(), .folder = folder.string()});
+    if (fetched) return {};
+    return sim::Failure(fmt::format(
+        "Maven could not fetch {}: the network is missing, or Maven Central has no such "
+        "version. Without a network, {}. Maven wrote:\n{}",
+        jars.name, jars.alternative, fetched.error()));
+}
+
+std::vector<std::filesystem::path> jars_in(std::filesystem::path folder) {
+    std::error_code error;
+    if (std::filesystem::is_directory(folder / "libs", error)) folder /= "libs";
+    folder = std::filesystem::canonical(folder, error);
+    std::vector<std::filesystem::path> jars;
+    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+        if (entry.path().extension() == ".jar") jars.push_back(entry.path());
+    }
+    std::ranges::sort(jars);
+    return jars;
+}
 
 sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text,
                                                          bool is_for_clients) {
@@ -247,7 +246,8 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
         TRY(check_versions(found, choice, cluster));
         TRY(make_once(folder, [&](const std::filesystem::path& part) {
             if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
-            return fetch_jars(choice.version, part);
+            return fetch_jars(
+                {kPomOfKafka, "Kafka " + choice.version, kFolderInstead, choice.version}, part);
         }));
     }
     found.jars = jars_in(folder);

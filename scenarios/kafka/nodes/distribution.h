@@ -44,6 +44,8 @@ struct Distribution {
     /// The sum of all jars, as `sha256sum *.jar | sha256sum` prints it in the C locale.
     std::string sha256 = {};
     std::optional<Jdk> jdk = std::nullopt;  // Empty if `java` is only a script.
+    /// The folder with the tables of rewritten jars (../hooks/). Empty for the original jars.
+    std::filesystem::path rewritten = {};
 
     NamedFiles named_jars() const;
     /// Returns the first number of `java_version`.
@@ -51,6 +53,19 @@ struct Distribution {
     /// Returns true if the version is at least MAJOR.MINOR.
     bool is_at_least(int major, int minor) const;
 };
+
+/// Jars in Maven Central.
+struct MavenJars {
+    std::string_view pom;
+    std::string name;                // For messages, such as "Kafka 4.4.0".
+    std::string_view alternative;    // What a user can do without Maven.
+    std::string kafka_version = {};  // The value of the property kafka.version in `pom`.
+};
+/// Fails: Maven is missing, or the download fails.
+sim::Result<void, std::string> fetch_jars(const MavenJars& jars,
+                                          const std::filesystem::path& folder);
+/// Returns the jars in a folder, or in its libs/, ordered by name.
+std::vector<std::filesystem::path> jars_in(std::filesystem::path folder);
 
 /// Receives a message for the user before a slow one-time step, such as a download.
 using Progress = std::function<void(const std::string&)>;

@@ -110,6 +110,7 @@ sim::Result<supervisor::Sandbox, std::string> jvm_for(Distribution distribution,
 supervisor::Sandbox with_main_class(supervisor::Sandbox jvm, const std::filesystem::path& folder,
                                     const std::string& name, const std::vector<std::string>& main) {
     jvm.output = folder / (name + ".log");
+    jvm.texts["name"] = name;  // See Hooks.java.
     if (jvm.image.empty()) {
         jvm.command.push_back("-Djdk.net.hosts.file=" + name + ".hosts");
         jvm.command.insert(jvm.command.end(), main.begin(), main.end());

@@ -15,6 +15,7 @@ public final class WarmJvm {
     private static final File ARGUMENTS = new File("/srv/arguments");
 
     public static void main(String[] ignored) throws Throwable {
+        boolean hasHooks = WarmJvm.class.getResource("Hooks.class") != null;
         try {
             loadClasses();
             WarmUp.run();
@@ -35,6 +36,7 @@ public final class WarmJvm {
         List<String> lines = Files.readAllLines(ARGUMENTS.toPath());
         if (lines.isEmpty()) System.exit(0);
         reseed();
+        if (hasHooks) mainOf("Hooks").invoke(new String[0]);
         mainOf(lines.get(0)).invoke(lines.subList(1, lines.size()).toArray(new String[0]));
     }
 

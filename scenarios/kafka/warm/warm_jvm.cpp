@@ -3,12 +3,16 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <fstream>
+#include <map>
 
 #include "scenarios/kafka/clients/driver_jar.h"
+#include "scenarios/kafka/hooks/hook_file.h"
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/nodes/nodes.h"
 #include "scenarios/plan/kafka_release.h"
 #include "sim/native/os/machine_state.h"
+#include "sim/native/os/output_file.h"
 #include "sim/native/supervisor/image_format.h"
 #include "sim/native/supervisor/processor.h"
 #include "sim/sync/task_group.h"
@@ -24,6 +28,7 @@ constexpr std::string_view kSourceOfWarmUp =
 #include "scenarios/kafka/warm/WarmUp.java.inc"
     ;
 constexpr const char* kImageFile = "image";
+constexpr const char* kVisitsFile = "visits.tsv";
 
 constexpr std::array kOptionsOfWarmJvm{
     // A copy pays for each page that it touches for the first time.
@@ -55,16 +60,19 @@ model::ClusterConfig cluster_of_warm_up(const Distribution& distribution) {
     return cluster;
 }
 
-/// Runs the JVM until it has created the file `ready`, and saves it.
-sim::Result<void, std::string> run_and_save(const supervisor::Sandbox& jvm,
+/// Runs the JVM until it has created the file `ready`, and saves it together with its visits.
+sim::Result<void, std::string> run_and_save(const supervisor::Sandbox& jvm, HookFile& hooks,
                                             const std::filesystem::path& folder) {
     sim::Result<void, std::string> saved;
+    PeriodsWithVisits periods;
     const auto body = [&](sim::Fiber& fiber, supervisor::Supervisor& supervisor) {
         supervisor::Program program(supervisor, jvm);
         sim::TaskGroup watcher(fiber);
         watcher.spawn([&](sim::Fiber& own) {
-            for (std::error_code ignored; !std::filesystem::exists(folder / "ready", ignored);)
-                own.sleep(sim::Duration::seconds(1));
+            for (std::error_code ignored; !std::filesystem::exists(folder / "ready", ignored);) {
+                own.sleep(sim::Duration::milliseconds(100));
+                for (const std::size_t place : hooks.take_visited()) ++periods[place];
+            }
             saved = program.save_and_kill(own, folder / kImageFile);
         });
         return program.run(fiber);
@@ -73,7 +81,10 @@ sim::Result<void, std::string> run_and_save(const supervisor::Sandbox& jvm,
             .map_error([&](const std::string& why) {
                 return fmt::format("the warm-up {}:\n{}", why, last_lines_of(jvm.output));
             }));
-    return saved;
+    TRY(saved);
+    std::string table;
+    for (const auto& [place, count] : periods) table += fmt::format("{}\t{}\n", place, count);
+    return os::write_whole_file(folder / kVisitsFile, table);
 }
 
 sim::Result<void, std::string> warm_up(const Distribution& distribution,
@@ -92,7 +103,10 @@ sim::Result<void, std::string> warm_up(const Distribution& distribution,
     }
     jvm.output = folder / "warm-up.log";
     jvm.short_reads = supervisor::ShortReads::kUntrapped;
-    TRY(run_and_save(jvm, folder));
+    const auto hooks = TRY(HookFile::create(folder / "hooks"));
+    hooks->show_to(jvm);
+    jvm.texts["name"] = "warm-up";
+    TRY(run_and_save(jvm, *hooks, folder));
     // A machine that cannot restore the image should fall back now, and not fail in each run.
     jvm.image = folder / kImageFile;
     jvm.texts["arguments"] = "";
@@ -123,6 +137,13 @@ sim::Result<supervisor::Sandbox, std::string> warm_jvm(const Distribution& distr
     supervisor::Sandbox jvm = TRY(jvm_with_classes(distribution, folder, cache));
     jvm.image = cache / kImageFile;
     return jvm;
+}
+
+PeriodsWithVisits visits_in_warm_up(const supervisor::Sandbox& warm) {
+    PeriodsWithVisits periods;
+    std::ifstream table(warm.image.parent_path() / kVisitsFile);
+    for (std::size_t place = 0; table >> place;) table >> periods[place];
+    return periods;
 }
 
 }  // namespace assize::scenarios::real

@@ -4,7 +4,9 @@
 // is compiled. It is saved as an image in the cache, and each node and each Java client of a run is
 // a copy of it. See docs/adr/0033.
 
+#include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 
 #include "scenarios/kafka/nodes/distribution.h"
@@ -21,5 +23,11 @@ namespace assize::scenarios::real {
 sim::Result<supervisor::Sandbox, std::string> warm_jvm(const Distribution& distribution,
                                                        const std::filesystem::path& folder,
                                                        const Progress& progress = {});
+
+/// For the number of each visited CodePlace, the number of periods of 100 ms that had a visit.
+using PeriodsWithVisits = std::map<std::size_t, std::int64_t>;
+/// Returns the visits of the warm-up, which has steady traffic, and restarts, elections, rebalances
+/// and reassignments from time to time. The result is empty for the original jars.
+PeriodsWithVisits visits_in_warm_up(const supervisor::Sandbox& warm);
 
 }  // namespace assize::scenarios::real

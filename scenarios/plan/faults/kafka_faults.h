@@ -3,6 +3,7 @@
 // Actions on the parts of Kafka that the model does not have. They need real nodes.
 
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <variant>
@@ -116,6 +117,63 @@ struct Migrate {
     bool operator==(const Migrate&) const = default;
 };
 
-using KafkaFault = std::variant<ChangeQuorum, SetFeature, RemoteStore, Migrate>;
+struct MoveLog {
+    static constexpr FaultKind kKind{.name = "move_log",
+                                     .meaning =
+                                         "the operator moves replicas to another log directory of "
+                                         "their brokers; real Kafka only",
+                                     .example = R"(move_log = "orders-0")",
+                                     .area = FaultArea::kOperator,
+                                     .lasting = Lasting::kAtOnce,
+                                     .noun = kQuoted,
+                                     .recovery = Recovery::kNoSteps,
+                                     .silences = Silences::kNo,
+                                     .on_kafka = on_kafka::kSupported};
+    std::string partition;
+    Target target = "brokers";
+    static void keys(auto add) {
+        add(Key<&MoveLog::partition, as::PartitionName>{"partition", "a partition such as orders-0",
+                                                        kRequired});
+        add(Key<&MoveLog::target, as::Target>{
+            "target", "the brokers, which need several log.dirs; default: all with a replica"});
+    }
+    bool operator==(const MoveLog&) const = default;
+};
+
+/// A fault that waits for a visit of a place in Kafka's code, and begins only then.
+struct StallThread {
+    static constexpr FaultKind kKind{
+        .name = "stall_thread",
+        .meaning =
+            "a thread of a node or a Java client stops where it next takes a lock or hands over "
+            "work; real Kafka only",
+        .example = R"(stall_thread = { class = "Partition", method = "fetchRecords" })",
+        .area = FaultArea::kDelay,
+        .lasting = Lasting::kUntilEnd,
+        .noun = "the stall of a thread of {}",
+        .recovery = Recovery::kAllSteps,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
+    std::string type;
+    std::optional<std::string> method = std::nullopt;
+    std::optional<std::int32_t> line = std::nullopt;
+    std::int32_t visit = 1;
+    Target target = "nodes";
+    static void keys(auto add) {
+        add(Key<&StallThread::type, as::Text>{
+            "class", "a class of Kafka, with or without its package", kRequired});
+        add(Key<&StallThread::method, as::Text>{"method", "only in this method; default: in all"});
+        add(Key<&StallThread::line, as::Number<std::int32_t, 1>>{
+            "line", "only at this line of the source; default: at all"});
+        add(Key<&StallThread::visit, as::Number<std::int32_t, 1>>{
+            "visit", "the number of the visit, counted over all targets together; default: 1"});
+        add(Key<&StallThread::target, as::Target>{
+            "target", "the nodes or clients whose threads count; default: all nodes"});
+    }
+    bool operator==(const StallThread&) const = default;
+};
+
+using KafkaFault =
+    std::variant<ChangeQuorum, SetFeature, RemoteStore, Migrate, MoveLog, StallThread>;
 
 }  // namespace assize::scenarios::fault

@@ -69,6 +69,8 @@ Fields<KafkaPlan> fields_of(TableOf<KafkaPlan>) {
             "migration_controllers", "the number of KRaft controllers to which 'migrate' moves"),
         field<&K::jvms, WordCodec<Jvms, kJvmsWords>>(
             "jvms", "whether real nodes and clients are copies of a warm JVM, or new processes"),
+        field<&K::jars, WordCodec<Jars, kJarsWords>>(
+            "jars", "whether Kafka's jars are rewritten; default: only if a fault stalls a thread"),
     };
 }
 

@@ -16,6 +16,7 @@
 #include "scenarios/run/faults/triggers/response_watch.h"
 #include "scenarios/run/target/fault_targets.h"
 #include "scenarios/run/target/operator.h"
+#include "scenarios/run/target/thread_traps.h"
 #include "scenarios/run/target/world.h"
 #include "sim/result.h"
 
@@ -30,6 +31,7 @@ struct FaultTools {
     const ResponseWatch* responses;
     /// False if the checkers may use only the events that can be observed on real Kafka nodes.
     bool sees_nodes = true;
+    ThreadTraps* traps = nullptr;  // Null unless the run has rewritten jars.
 };
 
 /// The words for a fault. In the templates, $1, $2 and so on are the arguments of described().
@@ -89,6 +91,9 @@ struct Effect {
     /// is.
     std::function<std::string()> left_undone = {};
     Names keys = {};  // The Kafka settings that the fault changes.
+    /// If this function is set, the other members are not, and the fault has not begun. It returns
+    /// the fault's effect once that occurs, and until then the reason why it has not.
+    std::function<sim::Result<Effect, std::string>()> awaited = {};
 };
 
 /// Returns the event for the start of the fault that has this index in the plan.

@@ -92,10 +92,71 @@ EffectResult make_effect(const fault::Migrate& migration, const FaultTools& tool
     return effect_of_migration(migration, tools);
 }
 
+constexpr FaultWords kMoveLogWords{"move $1 to another log directory on $2", "operator",
+                                   "the operator moves $1 to another log directory on $2"};
+
+EffectResult make_effect(const fault::MoveLog& move, const FaultTools& tools) {
+    const model::TopicPartition partition = TRY(partition_named(move.partition));
+    const auto* state = tools.world.registration(partition);
+    if (!state) return sim::Failure("no controller knows " + move.partition);
+    const auto has_replica = [&](const std::string& name) {
+        return sim::contains(tools.world.brokers(), name) &&
+               sim::contains(state->replicas, tools.world.id_of(name));
+    };
+    const Names brokers = TRY(
+        resolve_such(tools.world, move.target, "has no replica of " + move.partition, has_replica));
+    return required_operation(described(kMoveLogWords, move.partition, in_words(brokers)),
+                              [=, kafka = tools.world.cluster().operations()](sim::Fiber& fiber) {
+                                  KafkaOperations::Outcome all;
+                                  for (const std::string& broker : brokers) {
+                                      const auto moved = kafka->move_log(fiber, broker, partition);
+                                      if (!moved) all = moved;
+                                  }
+                                  return all;
+                              });
+}
+
+constexpr FaultWords kStallThreadWords{"stall the thread $1 of $2 $3", "stalled thread",
+                                       "the thread $1 of $2 stalls(for) $3"};
+
+/// Calls `end` when the process of a stalled thread has died, unless the thread is released first.
+void end_with(sim::Incarnation process, sim::Simulation& simulation,
+              const std::shared_ptr<std::unique_ptr<ThreadTrap>>& trap,
+              const std::function<void()>& end) {
+    simulation.at(simulation.now() + sim::Duration::milliseconds(10), [=, &simulation] {
+        if (*trap) process.alive() ? end_with(process, simulation, trap, end) : end();
+    });
+}
+
+EffectResult make_effect(const fault::StallThread& stall, const FaultTools& tools) {
+    if (!tools.traps)
+        return sim::Failure(std::string("it needs jars = \"stalls\" in the table [kafka]"));
+    const World& world = tools.world;
+    const auto names = TRY(resolve_such(
+        world, stall.target, "does not run Kafka's own code", [&](const std::string& name) {
+            if (sim::contains(world.nodes(), name)) return world.plan().on.has_value();
+            return world.plan().clients ||
+                   sim::contains(names_of(world.plan().share_consumers), name);
+        }));
+    const auto trap = std::make_shared<std::unique_ptr<ThreadTrap>>();
+    *trap = TRY(tools.traps->set(stall, names));
+    const auto once_held = [trap, &world]() -> EffectResult {
+        const ThreadTrap::Held held = TRY((*trap)->held());
+        return Effect{
+            .targets = {held.process},
+            .what = described(kStallThreadWords, held.thread, held.process, held.place),
+            .act = [] {},
+            .revert = [trap] { trap->reset(); },
+            .when_used_up = std::bind_front(end_with, world.process(held.process).incarnation(),
+                                            std::ref(world.simulation()), trap)};
+    };
+    return Effect{.what = described(kStallThreadWords), .awaited = once_held};
+}
+
 }  // namespace
 
 EffectResult effect_in_family(const fault::KafkaFault& action, const FaultTools& tools) {
-    if (!tools.world.cluster().operations())
+    if (!tools.world.cluster().operations() && !std::holds_alternative<fault::StallThread>(action))
         return sim::Failure(std::string("only real Kafka has this action"));
     return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
 }

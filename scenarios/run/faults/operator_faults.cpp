@@ -26,12 +26,6 @@ using model::client::ConfigTarget;
 
 constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
 
-sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
-    const auto partition = format::parse_partition(name);
-    if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));
-    return *partition;
-}
-
 /// The keys and values of a topic's configuration. An unset value restores the default.
 using Wishes = std::map<std::string, std::optional<std::string>>;
 

@@ -36,6 +36,9 @@ public:
     virtual Outcome add_voter(sim::Fiber& fiber, const std::string& node) = 0;
     virtual Outcome remove_voter(sim::Fiber& fiber, const std::string& node) = 0;
     virtual Outcome set_feature(sim::Fiber& fiber, const fault::SetFeature& feature) = 0;
+    /// Starts to move the broker's replica to another log directory. Does not retry.
+    virtual Outcome move_log(sim::Fiber& fiber, const std::string& broker,
+                             const model::TopicPartition& partition) = 0;
     /// Writes the settings for the next stage of a migration, and returns the nodes to restart. The
     /// list is empty if the caller has to wait. There is no list when the goal is reached.
     virtual NextRestarts migrate(fault::Migrate::Stage goal) = 0;

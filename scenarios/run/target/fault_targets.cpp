@@ -199,6 +199,12 @@ NamesResult resolve_all(const World& world, const std::vector<Target>& targets) 
     return all;
 }
 
+sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
+    const auto partition = format::parse_partition(name);
+    if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));
+    return *partition;
+}
+
 Names without(Names names, const Names& others) {
     std::erase_if(names, [&](const std::string& name) { return sim::contains(others, name); });
     return names;

@@ -32,6 +32,9 @@ sim::Result<Names, std::string> resolve_brokers(const World& world, const Target
 /// Fails: One of the targets selects no process.
 sim::Result<Names, std::string> resolve_all(const World& world, const std::vector<Target>& targets);
 
+/// Fails: The name is not of the form "orders-0".
+sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name);
+
 Names without(Names names, const Names& others);
 /// Formats names as `{broker-1 broker-2}`.
 std::string in_braces(const Names& names);

@@ -259,6 +259,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         limits.compares ? run_for_symptoms(plan, options, symptoms) : run(plan, options);
     outcome.trace_hash = result.trace_hash;
     outcome.stats = result.stats;
+    outcome.coverage = result.coverage;
     outcome.run_impact = result.verdict.run_impact;
     outcome.advice = result.verdict.advice;
     outcome.has_random_faults = std::ranges::any_of(plan.faults, &FaultPlan::drawn);

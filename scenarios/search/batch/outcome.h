@@ -74,6 +74,7 @@ struct Outcome {
     std::vector<std::string> fired = {};  // The kind of each fault that had an effect.
     bool has_random_faults = false;
     std::vector<StepSamples> steps = {};  // See AttemptLimits::steps.
+    std::string coverage = {};            // See RunResult::coverage.
 
     /// Returns true if the run reached its end and was checked.
     bool has_verdict() const {

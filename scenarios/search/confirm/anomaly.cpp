@@ -15,11 +15,6 @@ namespace {
 
 using checkers::PropertyVerdict;
 
-bool is_liveness(std::string_view property) {
-    const checkers::PropertyRow* row = checkers::find_property(property);
-    return row && row->category == checkers::PropertyCategory::kLiveness;
-}
-
 std::set<ViolationKind> symptoms_in(const checkers::Verdict& verdict) {
     std::set<ViolationKind> symptoms;
     for (const PropertyVerdict& property : verdict.properties) {
@@ -32,7 +27,7 @@ std::set<ViolationKind> symptoms_in(const checkers::Verdict& verdict) {
 std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
     std::set<std::string> properties;
     for (const ViolationKind& symptom : symptoms_in(verdict)) {
-        if (is_liveness(symptom.property)) properties.insert(symptom.property);
+        if (checkers::is_liveness(symptom.property)) properties.insert(symptom.property);
     }
     return properties;
 }
@@ -126,7 +121,7 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     std::set<ViolationKind> of_liveness;
     for (const ViolationKind& symptom : symptoms_in(of_clients)) {
         if (!is_symptom_of(symptom, finding)) continue;
-        (is_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
+        (checkers::is_liveness(symptom.property) ? of_liveness : of_safety).insert(symptom);
     }
     if (!of_safety.empty()) return explained({of_safety}, whole, of_clients, finding);
     if (!of_liveness.empty())

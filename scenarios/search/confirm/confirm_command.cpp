@@ -19,6 +19,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
+#include "scenarios/kafka/real_run.h"
 #include "scenarios/kafka/rejections.h"
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/launch/scenario_library.h"
@@ -30,6 +31,7 @@
 #include "scenarios/search/batch/child_pool.h"
 #include "scenarios/search/batch/run_jobs.h"
 #include "scenarios/search/confirm/confirmation.h"
+#include "scenarios/search/confirm/release_table.h"
 #include "scenarios/search/confirm/run_on_kafka.h"
 #include "scenarios/search/hunt/hunt_json.h"
 #include "scenarios/serve/session_replay.h"
@@ -155,6 +157,35 @@ std::string plan_for_caveat(std::string_view id, const CommonOptions& common) {
     return plan.string();
 }
 
+std::string part_without_model(Plan plan) {
+    plan.clients.reset();
+    return part_that_needs_kafka(plan);
+}
+
+/// Takes the anomaly from a run on the plan's own release, or else on the first one to compare.
+sim::Result<Adaptation, LoadError> adapt_on_kafka(Plan plan, const std::string& path,
+                                                  ConfirmOptions& options,
+                                                  const CommonOptions& common) {
+    if (!plan.on) plan.on = options.on;
+    // Another kind of client would give a run with another timing.
+    if (options.clients.empty() && !plan.clients) options.clients = "model";
+    if (options.clients == "model") plan.clients.reset();
+    if (!options.clients.empty() && options.clients != "model") plan.clients = options.clients;
+    plan.expect.clear();
+    plan.expected_caveats.clear();
+    TRY(prepare_real_run(plan, options.real_time, path, common));
+    const RunResult result = real::run_on_kafka(plan, {.real_time = options.real_time});
+    const auto anomaly = anomaly_of(result.verdict, result.verdict, {});
+    if (anomaly && !result.lacks_verdict())
+        return Adaptation{.anomaly = *anomaly, .plan = std::move(plan), .changes = {}};
+    return sim::Failure(LoadError{
+        ExitCode::kNothingRan,
+        fmt::format("the model cannot run this plan, so it must fail on {}, but {}", *plan.on,
+                    result.lacks_verdict()
+                        ? "that run has no verdict: " + result.errors.front().what
+                        : "it violates no guarantee there")});
+}
+
 /// If `options` lacks --on or --clients, fills in the choice of the plan. --on always gets a value.
 sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, supervisor::Clock clock,
                                                 ConfirmOptions& options,
@@ -175,17 +206,20 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, supervisor::C
     TRY(confine_run_folder(choice.path).map_error(bad_input));
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
-    const auto plan = TRY(load_plan(choice));
+    auto plan = TRY(load_plan(choice));
     if (options.on.empty())
         options.on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
-    if (const std::string part = part_that_needs_kafka(plan); !part.empty()) {
+    const bool compares = options.releases.size() > 1;
+    if (const std::string part = part_without_model(plan); !part.empty()) {
+        if (compares) return adapt_on_kafka(plan, choice.path, options, common);
         return sim::Failure(bad_input(fmt::format(
             "{} needs real Kafka, so there is no simulated run to confirm. Run: assize run {} "
             "--on {}",
             part, reports::for_shell(choice.path),
             reports::for_shell(options.on) + given_permission_options())));
     }
-    if (options.clients.empty()) options.clients = plan.clients.value_or("");
+    plan.kafka.jars.reset();  // Only the original jars can confirm a failure.
+    if (options.clients.empty() && !compares) options.clients = plan.clients.value_or("");
     return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
         const bool is_rejected = why.kind == Obstacle::Kind::kRefused;
         return LoadError{is_rejected ? ExitCode::kBadInput : ExitCode::kNothingRan,
@@ -220,6 +254,13 @@ sim::Result<void, LoadError> find_real_parts(Confirmation& all, const ConfirmOpt
     TRY(prepare_jvms(plan, common));
     all.adaptation.plan.kafka.jvms = plan.kafka.jvms;
     if (all.adaptation.control) all.adaptation.control->plan.kafka.jvms = plan.kafka.jvms;
+    return {};
+}
+
+/// Reports a mistyped release before the attempts on the others are made.
+sim::Result<void, LoadError> find_releases(const ConfirmOptions& options,
+                                           const CommonOptions& common) {
+    for (std::string each : options.releases) TRY(find_kafka(each, {}, common));
     return {};
 }
 
@@ -352,6 +393,59 @@ ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions&
     return all.result() == "undecided" ? ExitCode::kUndecided : ExitCode::kViolated;
 }
 
+/// Makes the attempts on the release ConfirmOptions::on, in a subfolder of Confirmation::folder.
+sim::Result<ReleaseRuns, std::string> try_release(Confirmation all, std::size_t number,
+                                                  const ConfirmOptions& options,
+                                                  const CommonOptions& common) {
+    ReleaseRuns runs{options.on.substr(options.on.find(':') + 1),
+                     fmt::format("release-{}", number)};
+    say(common, fmt::format("Trying Kafka {}.", runs.release));
+    all.folder /= runs.folder;
+    if (const auto found = find_real_parts(all, options, common); !found) {
+        runs.obstacle = found.error().why;
+        return runs;
+    }
+    TRY(write_plans(all));
+    TRY(run_attempts(all, options, common));
+    runs.attempts = std::move(all.attempts);
+    for (KafkaRun& each : runs.attempts) each.run.reset();
+    return runs;
+}
+
+sim::Result<ExitCode, std::string> compare_releases(Confirmation& all, ConfirmOptions options,
+                                                    const CommonOptions& common) {
+    TRY(write_plans(all));
+    TRY(run_on_model(all, common));  // A plan that needs Kafka runs on its own release instead.
+    std::vector<ReleaseRuns> releases;
+    for (const std::string& each : options.releases) {
+        options.on = each;
+        releases.push_back(TRY(try_release(all, releases.size() + 1, options, common)));
+        if (InterruptGuard::is_interrupt_requested())
+            return print_error(ExitCode::kInterrupted, "interrupted");
+    }
+    const ReleaseTable table(all.adaptation.anomaly, releases, states_at_faults(all.model.log),
+                             all.command);
+    reports::Document page = table.document(!all.adaptation.plan.on);
+    TRY(write_report_files(all.folder, page, table.json()));
+    page.code("Report", all.folder / "confirm.html");
+    print_document(page, common);
+    if (common.json) fmt::print("{}", table.json());
+    return table.exit_code();
+}
+
+std::string command_of(const ConfirmOptions& options, const PlanChoice& choice,
+                       const std::vector<std::string>& releases, const std::string& clients) {
+    return fmt::format(
+        "assize confirm {}{}{} --on {}{} --runs {}{}", reports::for_shell(options.path),
+        options.seed.empty() ? "" : " --seed " + options.seed,
+        set_options(choice) + given_permission_options(),
+        fmt::join(sim::collect<std::string>(
+                      releases, [](const std::string& each) { return reports::for_shell(each); }),
+                  " --on "),
+        options.clients.empty() ? "" : " --clients " + reports::for_shell(clients),
+        options.attempts, options.real_time ? " --real-time" : "");
+}
+
 }  // namespace
 
 ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common) {
@@ -360,6 +454,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     say_if_real_run(choice->path, common);
     const supervisor::Clock clock = choose_clock(options.real_time);
     ConfirmOptions chosen = options;
+    if (!options.releases.empty()) chosen.on = options.releases.front();
     auto adaptation = adapt_chosen(*choice, clock, chosen, common);
     if (!adaptation) return print_error(adaptation.error());
     const Plan& plan = adaptation->plan;
@@ -367,16 +462,22 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
                      .folder = std::filesystem::path(options.out) /
                                ("confirm-" + run_name(plan.scenario, plan.seed)),
                      .adaptation = *adaptation};
-    if (const auto found = find_real_parts(all, chosen, common); !found)
+    const bool compares = options.releases.size() > 1;
+    if (const auto found =
+            compares ? find_releases(chosen, common) : find_real_parts(all, chosen, common);
+        !found)
         return print_error(found.error());
-    all.command =
-        fmt::format("assize confirm {}{}{} --on {}{} --runs {}{}", reports::for_shell(options.path),
-                    options.seed.empty() ? "" : " --seed " + options.seed,
-                    set_options(*choice) + given_permission_options(), reports::for_shell(all.on),
-                    options.clients.empty() ? "" : " --clients " + reports::for_shell(all.clients),
-                    options.attempts, options.real_time ? " --real-time" : "");
+    all.command = compares ? command_of(options, *choice, options.releases, options.clients)
+                           : command_of(options, *choice, {all.on}, all.clients);
     const auto lock = os::lock_folder(all.folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    if (compares) {
+        const InterruptGuard interrupt_guard;
+        const auto code = compare_releases(all, chosen, common);
+        if (!code && InterruptGuard::is_interrupt_requested())
+            return print_error(ExitCode::kInterrupted, "interrupted");
+        return code ? *code : print_error_lines(ExitCode::kCannotWrite, code.error());
+    }
     say_adaptation(all, common);
 
     const InterruptGuard interrupt_guard;

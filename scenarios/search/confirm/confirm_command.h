@@ -11,8 +11,10 @@ inline constexpr int kMaxAttempts = 1000;
 
 /// The options of `assize confirm`.
 struct ConfirmOptions : PlanOptions {
-    /// The value of --on. If empty, Plan::on is used, or else the release that the model follows.
-    std::string on = {};
+    /// The values of --on. If there is none, Plan::on is used, or else the release that the model
+    /// follows.
+    std::vector<std::string> releases = {};
+    std::string on = {};  // The release that is being tried. run_confirm() sets it.
     /// The value of --clients. If empty, Plan::clients is used, or else the Java clients of `on`.
     std::string clients = {};
     bool real_time = false;

@@ -269,12 +269,17 @@ Document confirm_document(const Confirmation& all, Document::Level evidence) {
     return page;
 }
 
+sim::Result<void, std::string> write_report_files(const std::filesystem::path& folder,
+                                                  const Document& page, const std::string& json) {
+    TRY(os::write_whole_file(folder / "README.md", to_markdown(page)));
+    TRY(os::write_whole_file(folder / "confirm.html", to_html(page, "assize confirm")));
+    return os::write_whole_file(folder / "confirm.json", json);
+}
+
 sim::Result<void, std::string> write_report(const Confirmation& confirmation) {
-    const Document page = confirm_document(confirmation, Document::Level::kMain);
-    TRY(os::write_whole_file(confirmation.folder / "README.md", to_markdown(page)));
-    TRY(os::write_whole_file(confirmation.folder / "confirm.html",
-                             to_html(page, "assize confirm")));
-    return os::write_whole_file(confirmation.folder / "confirm.json", confirmation.json());
+    return write_report_files(confirmation.folder,
+                              confirm_document(confirmation, Document::Level::kMain),
+                              confirmation.json());
 }
 
 }  // namespace assize::scenarios::confirm

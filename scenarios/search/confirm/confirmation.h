@@ -89,6 +89,9 @@ reports::Document confirm_document(const Confirmation& confirmation,
 
 /// Writes the report as README.md and confirm.html, and then writes confirm.json.
 /// Fails: a file cannot be written. The message has the file name and the system error.
+sim::Result<void, std::string> write_report_files(const std::filesystem::path& folder,
+                                                  const reports::Document& page,
+                                                  const std::string& json);
 sim::Result<void, std::string> write_report(const Confirmation& confirmation);
 
 }  // namespace assize::scenarios::confirm

@@ -121,7 +121,12 @@ KafkaRun judge_kafka_run(const std::filesystem::path& out, std::uint64_t seed, i
             real_run.hints.empty() ? KafkaRun::Ending::kMissed : KafkaRun::Ending::kIdle;
         real_run.summary = violations_in_words(verdict);
     }
+    real_run.is_violated = std::ranges::any_of(verdict.properties, [&](const auto& each) {
+        return each.has_violation() && concerns(anomaly, each.name);
+    });
+    real_run.is_undecided = std::ranges::any_of(anomaly.symptoms, is_undecided);
     if (model) add_comparison(real_run.hints, *model, *run);
+    real_run.states = states_at_faults(run->log);
     real_run.run = std::move(*run);
     return real_run;
 }

@@ -9,6 +9,7 @@
 
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/search/confirm/anomaly.h"
+#include "scenarios/search/confirm/reached_states.h"
 
 namespace assize::scenarios::confirm {
 
@@ -35,6 +36,11 @@ struct KafkaRun {
     /// The results that were read from the run's folder, or std::nullopt if the run wrote no
     /// verdict.
     std::optional<SavedRun> run = {};
+    ReachedStates states = {};
+    /// These members say whether any guarantee of the anomaly is violated, in whatever way, and
+    /// whether any is undecided.
+    bool is_violated = false;
+    bool is_undecided = false;
 
     /// Returns "shown", "missed", "idle" or "no-verdict". For a control run, "missed" is replaced
     /// by "held", or by "other-violation" if the run violated another guarantee.

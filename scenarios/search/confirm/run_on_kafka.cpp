@@ -57,6 +57,14 @@ sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& commo
     return {};
 }
 
+sim::Result<void, LoadError> check_places(const Plan& plan, const std::string& path,
+                                          const CommonOptions& common) {
+    const auto unknown = real::unknown_places(plan, path, std::bind_front(say_step, common));
+    if (!unknown) return sim::Failure(LoadError{ExitCode::kUnavailable, unknown.error()});
+    if (!unknown->empty()) return sim::Failure(bad_input(to_string(*unknown)));
+    return {};
+}
+
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common) {
     if (const auto obstacle = plan.clients ? supervisor::find_obstacle() : std::nullopt)
@@ -72,7 +80,9 @@ sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const
     if (plan.clients)
         parts.push_back("the Java clients " +
                         TRY(find_kafka(*plan.clients, plan, common, true)).version);
+    TRY(check_places(plan, path, common));
     if (real_time) plan.kafka.jvms.reset();
+    if (real_time) plan.kafka.jars.reset();
     if (!real_time) TRY(prepare_jvms(plan, common));
     say_step(common, fmt::format("starting {} in {} time", fmt::join(parts, " and "),
                                  real_time ? "real" : "virtual"));

@@ -26,6 +26,10 @@ supervisor::Clock choose_clock(bool real_time);
 /// Calls real::choose_jvms(), and prints its progress and its note.
 sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& common);
 
+/// Fails: A stall names a place that no release of the plan has.
+sim::Result<void, LoadError> check_places(const Plan& plan, const std::string& path,
+                                          const CommonOptions& common);
+
 /// See PrepareRealRun.
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common);

@@ -64,6 +64,10 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     for (const std::string& probe : outcome.probes) {
         if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
     }
+    result_.coverage.resize(std::max(result_.coverage.size(), outcome.coverage.size()), '0');
+    for (std::size_t i = 0; i < outcome.coverage.size(); ++i) {
+        if (outcome.coverage[i] == '1') result_.coverage[i] = '1';
+    }
     for (const std::string& id : outcome.caveats) {
         add_caveat_runs(result_, id, 1, seed);
         add_example(kCaveatExample + id, seed);

@@ -77,6 +77,8 @@ struct HuntOptions {
     /// longer.
     bool has_real_processes = false;
     std::function<std::string(const Plan&, const Failure&)> hint = {};  // See FailureKind::hint.
+    /// For --coverage, writes the report on HuntResult::coverage, and returns a line for the user.
+    std::function<sim::Result<std::string, std::string>(const std::string&)> write_coverage = {};
     std::optional<SystematicOptions> systematic = std::nullopt;
 };
 

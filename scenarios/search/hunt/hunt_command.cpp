@@ -278,6 +278,11 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
     begin_hunt(settings, options, files, *progress, common);
     HuntResult result = hunt(options);
     progress.reset();
+    if (options.write_coverage) {
+        const auto written = options.write_coverage(result.coverage);
+        if (!written) result.errors.push_back(written.error());
+        if (written && !common.quiet) fmt::print(stderr, "assize: {}\n", *written);
+    }
     return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
 }
 
@@ -448,6 +453,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
                            "--on, --clients and --compare do not work with -- COMMAND");
     if (!settings.is_real() && settings.screen != HuntSettings::kUsualScreen)
         return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
+    if (!settings.is_real() && (settings.stalls || settings.coverage))
+        return print_error(ExitCode::kUsage, "--stalls and --coverage need --on or --clients");
     if (!settings.command.empty()) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
     if (settings.virtual_time)

@@ -264,6 +264,8 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (settings.on) command += " --on " + reports::for_shell(*settings.on);
     if (settings.clients) command += " --clients " + reports::for_shell(*settings.clients);
     if (settings.compare) command += " --compare";
+    if (settings.stalls) command += fmt::format(" --stalls {}", *settings.stalls);
+    if (settings.coverage) command += " --coverage";
     if (settings.screen != HuntSettings::kUsualScreen)
         command += fmt::format(" --screen {}", settings.screen);
     if (!settings.speed.empty()) command += " --speed " + reports::for_shell(settings.speed);

@@ -44,6 +44,8 @@ struct HuntSettings {
     std::optional<std::string> on;
     std::optional<std::string> clients;
     bool compare = false;
+    bool coverage = false;
+    std::optional<int> stalls;  // The most stalls of threads to draw for one run.
     static constexpr int kUsualScreen = 24;
     int screen = kUsualScreen;  // The number of simulated candidates for each real run.
     /// Replaces hunt_options() if is_real(). The command-line code sets it to real_hunt_options(),

@@ -8,12 +8,14 @@
 #include <set>
 
 #include "checkers/core/property_table.h"
+#include "scenarios/kafka/hooks/rewritten_jars.h"
 #include "scenarios/kafka/rejections.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "scenarios/search/confirm/plan_changes.h"
 #include "scenarios/search/confirm/run_on_kafka.h"
+#include "scenarios/search/real_hunt/draw_stalls.h"
 #include "scenarios/search/real_hunt/screening.h"
 #include "sim/native/os/machine_state.h"
 #include "sim/native/os/stopwatch.h"
@@ -23,6 +25,12 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kMemoryOfWorker = std::int64_t{4} << 30;  // With all its JVMs.
+
+int most_stalls(const HuntSettings& settings) {
+    constexpr int kInRandomClusters = 32;
+    return settings.stalls.value_or(settings.paths.empty() && !settings.compare ? kInRandomClusters
+                                                                                : 0);
+}
 
 Plan twin_with_bug(const Plan& plan, const RealParts& parts) {
     Plan twin = simulated_twin_of(plan, parts.nodes_version);
@@ -131,6 +139,7 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
         step.on = plan.on;
         step.clients = plan.clients;
         step.kafka.jvms = plan.kafka.jvms;
+        step.kafka.jars = plan.kafka.jars;
         step.cluster.bug = plan.cluster.bug;
         step.cluster.features = plan.cluster.features;
     };
@@ -153,6 +162,24 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
     return best;
 }
 
+/// Removes the stalls whose places the run does not reach. They do not change the run, and the
+/// shrinker would need several runs to find that out.
+Plan without_idle_stalls(Plan plan, const ShrinkOptions& options) {
+    if (std::ranges::count_if(plan.faults, stalls_thread) < 2) return plan;
+    Plan required = plan;
+    for (FaultPlan& each : required.faults) {
+        if (stalls_thread(each)) each.drawn = each.optional = false;
+    }
+    const Outcome outcome =
+        run_in_worker(required, {.limits = options.limits, .interrupted = options.interrupted});
+    for (auto index = std::ssize(plan.faults); index-- > 0;) {
+        const auto fault = plan.faults.begin() + index;
+        if (stalls_thread(*fault) && sim::contains(outcome.idle_faults, index))
+            plan.faults.erase(fault);
+    }
+    return plan;
+}
+
 Shrunk shrink_real_plan(const Plan& plan, const Failure& failure, ShrinkOptions options,
                         const RealParts& parts) {
     const os::Stopwatch stopwatch;
@@ -163,7 +190,8 @@ Shrunk shrink_real_plan(const Plan& plan, const Failure& failure, ShrinkOptions 
         return seconds_left() <= 0 || (given && given());
     };
     options.limits.compares = failure.property == kDifferenceProperty;
-    const Shrunk start = shrink_on_model(plan, failure, options, parts);
+    const Shrunk start =
+        shrink_on_model(without_idle_stalls(plan, options), failure, options, parts);
     options.wall_seconds = seconds_left();
     Shrunk shrunk = shrink(start.plan, start.failure, options);
     shrunk.tries += start.tries;
@@ -182,6 +210,9 @@ sim::Result<RealParts, LoadError> find_releases(const HuntSettings& settings, co
     if (parts.clients == "model") parts.clients.reset();
     if (!parts.on && !parts.clients)
         return sim::Failure(bad_usage("expected --on kafka:VERSION or --clients java:VERSION"));
+    if (settings.compare && most_stalls(settings) > 0)
+        return sim::Failure(
+            bad_usage("--compare does not work with --stalls, which the model lacks"));
     if (parts.on && settings.all_probes)
         return sim::Failure(bad_usage("--all-probes is only for simulated nodes"));
     if (parts.on && !settings.bug.empty()) parts.bug = first.cluster.bug;
@@ -197,10 +228,45 @@ sim::Result<RealParts, LoadError> find_releases(const HuntSettings& settings, co
                   .on = parts.on,
                   .clients = parts.clients,
                   .cluster = model::ClusterConfig::combined(1)};
+    if (most_stalls(settings) > 0) parts.jars = std::max(jars_of(first), Jars::kStalls);
+    if (settings.coverage) parts.jars = Jars::kCoverage;
     smallest.kafka.jvms = first.kafka.jvms;
+    smallest.kafka.jars = parts.jars.value_or(jars_of(first));
     TRY(prepare_jvms(smallest, common));
     parts.jvms = smallest.kafka.jvms;
     return parts;
+}
+
+/// Requires: find_releases() has prepared the JVMs.
+sim::Result<StallPlaces, std::string> places_for(const RealParts& parts) {
+    StallPlaces all;
+    for (const bool of_clients : {false, true}) {
+        const std::optional<std::string>& name = of_clients ? parts.clients : parts.on;
+        if (!name) continue;
+        const real::KafkaChoice choice = TRY(real::parse_kafka_choice(*name, of_clients));
+        const real::Distribution original = TRY(real::find_distribution(choice, {}));
+        const real::Distribution release = TRY(with_jars(original, *parts.jars));
+        real::PeriodsWithVisits visits;
+        if (parts.jvms == Jvms::kWarm) visits = real::visits_in_warm_up(TRY(warm_jvm(release, {})));
+        all.add(places_of(release), visits, of_clients);
+    }
+    return all;
+}
+
+sim::Result<std::string, std::string> report_coverage(const RealParts& parts,
+                                                      const std::filesystem::path& folder,
+                                                      const std::string& probes) {
+    const auto choice =
+        TRY(real::parse_kafka_choice(parts.on ? *parts.on : *parts.clients, !parts.on));
+    const real::Distribution kafka = TRY(real::find_distribution(choice, {}));
+    const auto jars = TRY(write_coverage_report(kafka, probes, folder));
+    std::int64_t executed = 0, all = 0;
+    for (const real::CoveredLines& each : jars) {
+        executed += each.executed;
+        all += each.all;
+    }
+    return fmt::format("the runs have executed {} of the {} lines of Kafka {}: see {}", executed,
+                       all, kafka.version, (folder / "index.html").string());
 }
 
 /// Returns the settings with other defaults for random clusters. The user's settings follow them,
@@ -211,7 +277,8 @@ HuntSettings with_real_swarm(HuntSettings settings, const RealParts& parts) {
     std::vector<std::string> first{"phases.faults=30s", "features.security=0%"};
     // Without the nodes' events, a run in which a topic is created again is never decided.
     if (parts.on) first.emplace_back("features.recreation=0%");
-    if (is_release_at_least(parts.nodes_version, 4, 0)) first.emplace_back("cluster.zookeepers=0");
+    if (is_release_at_least(parts.nodes_version, 4, 0))
+        first.insert(first.end(), {"cluster.zookeepers=0", "features.rare_paths=100%"});
     if (is_release_at_least(parts.nodes_version, 4, 1))
         first.insert(first.end(), {"features.share_groups=15%", "features.quorum_changes=10%",
                                    "features.tiered_storage=15%"});
@@ -233,17 +300,33 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
         settings.systematic ? 1 : static_cast<std::uint64_t>(settings.screen)};
     for (std::uint64_t seed = 0; seed < screened.files; ++seed) {
         std::string rejection;
-        screened.candidates(seed, rejection);
+        const std::vector<Plan> plans = screened.candidates(seed, rejection);
         const std::string file = options.source.file(seed);
         if (!rejection.empty())
             return sim::Failure(bad_input(file.empty() ? rejection : file + ": " + rejection));
+        TRY(check_places(plans.front(), file, common));
+    }
+    StallPlaces places;
+    if (most_stalls(settings) > 0) {
+        places = TRY(places_for(parts).map_error(
+            [](const std::string& why) { return LoadError{ExitCode::kUnavailable, why}; }));
     }
     // The hunt asks for the plan of a failed run more than once.
-    options.source.plan = [screened,
+    options.source.plan = [screened, places, most = most_stalls(settings),
                            last = std::make_shared<std::optional<Plan>>()](std::uint64_t seed) {
-        if (!*last || (*last)->seed != seed) *last = screened.plan(seed);
+        if (*last && (*last)->seed == seed) return **last;
+        places.add_stalls(last->emplace(screened.plan(seed)), most);
         return **last;
     };
+    if (settings.coverage) {
+        const std::filesystem::path folder = settings.folder(options.shard) / "coverage";
+        if (!real::may_replace_with_report(folder)) {
+            return sim::Failure(LoadError{
+                ExitCode::kCannotWrite,
+                folder.string() + " has other files than a report of Assize; use another --out"});
+        }
+        options.write_coverage = std::bind_front(report_coverage, parts, folder);
+    }
     if (!settings.systematic) options.source.reproduce = hunts_of_one_run(options);
     options.has_real_processes = true;
     if (settings.workers.empty()) {

@@ -23,6 +23,7 @@ struct RealParts {
     /// choose and shrink the plans.
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<Jvms> jvms = std::nullopt;  // For the plans that have not chosen.
+    std::optional<Jars> jars = std::nullopt;  // If this is set, all plans get it.
 };
 
 /// Makes the plan run on `parts`. Removes the random faults that these do not support, and replaces

@@ -24,6 +24,7 @@ struct ClockPage {
     std::array<timespec, 8> readings;  // By the id of the clock.
     std::int32_t reads_left = 2000;
     char null_device[12] = "/dev/null";
+    char mount_table[16] = "/srv/.mounts";
 };
 static_assert(kClockPage + std::int64_t{sizeof(ClockPage)} <= kSpareMemory &&
               kSpareMemory + kBytesOfSpareMemory == kOwnVdso);
@@ -70,6 +71,10 @@ std::string make_vdso() {
 
 std::int64_t address_of_null_device() {
     return kClockPage + std::int64_t{offsetof(ClockPage, null_device)};
+}
+
+std::int64_t address_of_mount_table() {
+    return kClockPage + std::int64_t{offsetof(ClockPage, mount_table)};
 }
 
 timespec to_timespec(sim::Duration time) {

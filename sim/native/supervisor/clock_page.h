@@ -21,6 +21,8 @@ inline constexpr std::int64_t kSpareMemory = 0x100100, kBytesOfSpareMemory = 0xf
 
 /// The address of the text "/dev/null" in a program that has the clock page.
 std::int64_t address_of_null_device();
+/// The same for the path of the sandbox's fixed replacement of /proc/mounts.
+std::int64_t address_of_mount_table();
 
 timespec to_timespec(sim::Duration time);
 

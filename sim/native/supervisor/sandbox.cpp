@@ -244,6 +244,7 @@ sim::Result<void, std::string> add_files(const Sandbox& sandbox, Launch& launch)
         launch.mounts.push_back({from, to, S_ISDIR(status.st_mode)});
     }
     for (const auto& [name, text] : sandbox.texts) launch.texts.emplace_back(mounted(name), text);
+    launch.texts.emplace_back(mounted(".mounts"), "/dev/root / ext4 rw 0 0\n");
     if (const auto& home = sandbox.home_of_user)
         launch.texts.emplace_back(kFileOfUsers,
                                   fmt::format("assize:x:1000:1000::{}:/bin/sh\n", *home));

@@ -91,7 +91,8 @@ class Faults(ServeTest):
         examples = {each["name"]: tomllib.loads(each["example"])
                     for each in secure.api("GET", "/api/actions")}
         examples["change_quorum"]["change_quorum"].pop("add")
-        for name in "change_quorum", "set_feature", "remote_store", "migrate":
+        for name in ("change_quorum", "set_feature", "remote_store", "migrate", "move_log",
+                     "stall_thread"):
             response = secure.api("POST", "/api/faults", examples.pop(name), status=400)
             self.assertIn("--on kafka", response["error"])
         for name in "delete_topic", "create_topic", "replace_cluster":

@@ -142,32 +142,6 @@ void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     }
 }
 
-/// Adds a member that uses the other group protocol (classic or KIP-848). When this member joins or
-/// leaves, the coordinator converts the group if the migration policy allows it.
-void migrate_group(ConsumerScenario member, Draws draws, Scenario& scenario) {
-    for (const char* key : {"group.instance.id", "partition.assignment.strategy",
-                            "session.timeout.ms", "heartbeat.interval.ms"}) {
-        member.config.erase(key);
-    }
-    if (member.config.erase("group.protocol") == 0) {
-        member.config["group.protocol"] = "consumer";
-    } else {
-        member.config["partition.assignment.strategy"] =
-            draws.one_of({"range", "cooperative-sticky"});
-        member.config["session.timeout.ms"] = "2000";
-        member.config["heartbeat.interval.ms"] = "300";
-    }
-    const sim::Duration half = scenario.phases.faults / 2 - 10_ms;
-    member.count = 1;
-    member.joins = {draws.duration(0_s, half)};
-    member.leaves.clear();
-    if (draws.percent(70)) member.leaves = {member.joins.front() + draws.duration(500_ms, half)};
-    scenario.consumers.push_back(std::move(member));
-    if (!draws.percent(15)) return;
-    scenario.cluster.config["group.consumer.migration.policy"] =
-        draws.one_of({"upgrade", "downgrade", "disabled"});
-}
-
 /// Adds a second topic. The groups and pipelines subscribe to both topics, by name or by pattern.
 /// In some runs, one member subscribes only to the first topic.
 void add_second_topic(Draws draws, Scenario& scenario) {
@@ -246,6 +220,32 @@ void set_some_limits(std::span<const std::string_view> rows, const Draws& source
 
 }  // namespace
 
+void draw_member_with_other_protocol(Draws draws, Scenario& scenario) {
+    const auto in_group = [](const ConsumerScenario& each) { return each.group.has_value(); };
+    ConsumerScenario member = *std::ranges::find_if(scenario.consumers, in_group);
+    for (const char* key : {"group.instance.id", "partition.assignment.strategy",
+                            "session.timeout.ms", "heartbeat.interval.ms"}) {
+        member.config.erase(key);
+    }
+    if (member.config.erase("group.protocol") == 0) {
+        member.config["group.protocol"] = "consumer";
+    } else {
+        member.config["partition.assignment.strategy"] =
+            draws.one_of({"range", "cooperative-sticky"});
+        member.config["session.timeout.ms"] = "2000";
+        member.config["heartbeat.interval.ms"] = "300";
+    }
+    const sim::Duration half = scenario.phases.faults / 2 - 10_ms;
+    member.count = 1;
+    member.joins = {draws.duration(0_s, half)};
+    member.leaves.clear();
+    if (draws.percent(70)) member.leaves = {member.joins.front() + draws.duration(500_ms, half)};
+    scenario.consumers.push_back(std::move(member));
+    if (!draws.percent(15)) return;
+    scenario.cluster.config["group.consumer.migration.policy"] =
+        draws.one_of({"upgrade", "downgrade", "disabled"});
+}
+
 Settings draw_topic_change(Draws& draws) {
     return draw_one_rare_key(kRareTopicKeys, draws);
 }
@@ -271,9 +271,7 @@ void draw_defaults(Draws draws, Scenario& scenario) {
 void draw_rare_settings(const Features& features, const Draws& source, Scenario& scenario) {
     Draws draws = source.split("clients");
     if (features.groups && !features.has_zookeeper() && draws.percent(25)) {
-        const auto in_group = [](const ConsumerScenario& each) { return each.group.has_value(); };
-        migrate_group(*std::ranges::find_if(scenario.consumers, in_group),
-                      source.split("migration"), scenario);
+        draw_member_with_other_protocol(source.split("migration"), scenario);
     }
     // Runs with security get no second topic, because the ACLs cover only the first topic.
     if (features.has_groups() && !features.security && draws.percent(30)) {

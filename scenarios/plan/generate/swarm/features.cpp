@@ -50,6 +50,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::upgrade, "upgrade", "an upgrade", 0},
     {&Features::tiered_storage, "tiered_storage", "tiered storage", 0},
     {&Features::migration, "migration", "a migration to KRaft", 0},
+    {&Features::rare_paths, "rare_paths", "a rare path", 0},
     {&Features::defaults, "defaults", "default settings", 30},
     {&Features::default_timeouts, "default_timeouts", "default timeouts", 5},
     {&Features::rolling_restart, "rolling_restart", "a rolling restart", 3},
@@ -81,6 +82,12 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
             features.*std::ranges::find(kFeatures, name, &Feature::name)->is_used = false;
     }
     return features;
+}
+
+bool is_turned_off(bool Features::* feature, const FeatureChances& chances) {
+    const auto* chance =
+        sim::lookup(chances, std::ranges::find(kFeatures, feature, &Feature::is_used)->name);
+    return chance && *chance == sim::Chance::never();
 }
 
 Features without_conflicts(Features features) {

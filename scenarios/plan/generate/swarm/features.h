@@ -42,12 +42,13 @@ struct Features {
     bool rare_faults = false;
     bool lasting_faults = false;
     bool operations = false;
-    // The next five need real nodes, so only a hunt in Kafka turns them on.
+    // The next six need real nodes, so only a hunt in Kafka turns them on.
     bool share_groups = false;
     bool quorum_changes = false;
     bool upgrade = false;
     bool tiered_storage = false;
     bool migration = false;
+    bool rare_paths = false;
     bool defaults = false;  // Topics and clients leave some settings at their defaults.
     /// The run uses Kafka's default timeouts, and has a few long faults.
     bool default_timeouts = false;
@@ -67,6 +68,8 @@ using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
 std::vector<std::string_view> feature_names();
 /// Draws the features of one run. Each feature has its own random stream.
 Features draw_features(const FeatureChances& chances, Draws draws);
+/// Returns true if the user has given the feature a share of 0%.
+bool is_turned_off(bool Features::* feature, const FeatureChances& chances);
 /// Turns off the features that the cluster or another feature excludes, so that a plan has each
 /// feature that its title names.
 Features without_conflicts(Features features);
@@ -103,6 +106,15 @@ void draw_lasting_faults(Draws draws, Scenario& scenario);
 void draw_operations(const Features& features, Draws draws, Scenario& scenario);
 /// Draws the features that only real Kafka has.
 void draw_kafka_features(const Features& features, Draws draws, Scenario& scenario);
+/// Keeps Features::rare_paths for every second seed, and turns on the feature that its path needs.
+void prepare_rare_path(std::uint64_t seed, const FeatureChances& chosen, Features& features);
+/// Adds faults or clients that reach one rarely executed part of Kafka. The seeds take turns.
+/// Requires: prepare_rare_path() has kept Features::rare_paths for the scenario's seed.
+void draw_rare_path(Draws draws, Scenario& scenario);
+/// Adds a member that uses the other group protocol (classic or KIP-848). When this member joins or
+/// leaves, the coordinator converts the group if the migration policy allows it.
+/// Requires: The scenario has a group.
+void draw_member_with_other_protocol(Draws draws, Scenario& scenario);
 /// Draws the phases, and orderly shutdowns of one broker after another. No such shutdown may make a
 /// client wait for a long timeout, so these runs reveal stalls that other faults would explain.
 void draw_rolling_restart(const Features& features, sim::Duration length, Draws draws,

@@ -55,6 +55,7 @@ RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
 Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSettings& settings,
                             const Draws& source) {
     features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"));
+    prepare_rare_path(seed, settings.features, features);
     features = without_conflicts(features);
     const std::string words = to_words(features);
     Scenario scenario{
@@ -85,6 +86,7 @@ Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSe
     if (features.lasting_faults) draw_lasting_faults(source.split("lasting faults"), scenario);
     if (features.operations) draw_operations(features, source.split("operations"), scenario);
     draw_kafka_features(features, source.split("kafka"), scenario);
+    if (features.rare_paths) draw_rare_path(source.split("rare path"), scenario);
     if (features.default_timeouts || features.rolling_restart) use_default_timeouts(scenario);
     scenario.cluster.refuses_early_fetches = source.split("early fetches").one_of({false, true});
     scenario.schedule = draw_schedule(source.split("schedule"));

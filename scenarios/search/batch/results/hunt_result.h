@@ -133,6 +133,7 @@ struct HuntResult {
     /// Counts the saved failing plans (the corpus) by their result, such as "still fails".
     std::map<std::string, std::int64_t> corpus = {};
     std::map<std::string, std::int64_t> probes = {};  // The number of runs that reached each probe.
+    std::string coverage = {};  // The union of Outcome::coverage. It is not in hunt.json.
     /// The inconclusive runs, grouped by how they ended and by the guarantee concerned.
     std::map<std::string, OpenRuns> open = {};
     /// The number of runs in which each caveat caused a violation.

@@ -47,6 +47,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("fired", outcome.fired);
     json.required("has_random_faults", outcome.has_random_faults);
     json.required("steps", outcome.steps);
+    json.required("coverage", outcome.coverage);
 }
 
 std::string to_record(Outcome outcome) {

@@ -84,6 +84,8 @@ bool reveals_machine(std::string_view path) {
 /// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
 CallResult open_file(Call& call, std::size_t name, std::int64_t flags) {
     call.written = call.memory.read_text(call[name]);
+    // Without this table, Java cannot tell how much space a folder has.
+    if (call.written == "/proc/mounts") return call.execute({{name, address_of_mount_table()}});
     // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
     // collection starts.
     if (reveals_machine(call.written)) return call.execute({{name, address_of_null_device()}});

@@ -65,6 +65,22 @@ TEST_F(SendsEndTest, while_the_producer_is_paused_its_time_does_not_run) {
     EXPECT_EQ(verdict().status, Status::kHeld);
 }
 
+TEST_F(SendsEndTest, only_the_time_of_a_stalled_thread_does_not_count) {
+    model::FaultBegan began{};
+    began.action = "stall_thread";
+    began.targets = "producer-1";
+    trial.invoke(0);
+    trial.tell("broker-1", began);
+    trial.wait(Duration::seconds(60));
+    trial.tell("broker-1", model::FaultEnded{0, began.action, began.targets, began.area});
+    trial.end_send(0, 0);
+    EXPECT_EQ(alarms, 0);
+    trial.invoke(1);
+    trial.wait(Duration::seconds(7));
+    trial.end_send(1, 1);
+    EXPECT_EQ(alarms, 1);
+}
+
 TEST_F(SendsEndTest, a_send_dies_with_its_producer) {
     trial.write(1);
     trial.invoke(0);

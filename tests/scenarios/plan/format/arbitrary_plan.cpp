@@ -197,6 +197,8 @@ std::vector<FaultAction> arbitrary_actions() {
         fault::SetFeature{"metadata.version", 21},
         fault::RemoteStore{.target = target()},
         fault::Migrate{},
+        fault::MoveLog{partition(), target()},
+        fault::StallThread{.type = "Partition", .line = 12, .visit = 2, .target = target()},
     };
 }
 

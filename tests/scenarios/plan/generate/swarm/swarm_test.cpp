@@ -141,6 +141,23 @@ TEST(Swarm, a_plan_has_each_operation_of_real_kafka_that_its_title_names) {
     }
 }
 
+TEST(Swarm, each_rare_path_gives_a_valid_plan_whatever_the_high_bits_of_the_seed_are) {
+    std::set<std::string> paths;
+    for (std::uint64_t seed = 0; seed < 18; ++seed) {
+        std::set<std::string> of_seed;
+        for (std::uint64_t high = 0; high < 6; ++high) {
+            const Plan plan = draw_plan(seed + (high << 41U), {.features = always({"rare_paths"})});
+            const auto read = read_plan(to_toml(plan), "");
+            EXPECT_TRUE(read) << to_string(read.error());
+            if (const std::size_t at = plan.title.find('('); at != std::string::npos)
+                of_seed.insert(plan.title.substr(at));
+        }
+        EXPECT_EQ(of_seed.size(), seed % 2 == 0 ? 1U : 0U) << seed;
+        paths.merge(of_seed);
+    }
+    EXPECT_EQ(paths.size(), 9U);
+}
+
 TEST(Swarm, draws_the_same_clients_with_and_without_a_topic_that_is_created_again) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         // A race can change the settings of a producer, and the topic allows more races.

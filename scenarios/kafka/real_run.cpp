@@ -1,5 +1,6 @@
 #include "scenarios/kafka/real_run.h"
 
+#include <fmt/format.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -72,9 +73,10 @@ sim::Result<std::map<std::string, Distribution>, std::string> releases_of_nodes(
         const auto* roll = std::get_if<fault::RollingRestart>(&each.action);
         if (roll && roll->release) releases[*roll->release] = {};
     }
-    for (auto& [name, found] : releases)
-        found = TRY(find_distribution(TRY(parse_kafka_choice(choice_of_release(plan, name))),
-                                      plan.cluster));
+    for (auto& [name, found] : releases) {
+        const KafkaChoice choice = TRY(parse_kafka_choice(choice_of_release(plan, name)));
+        found = TRY(find_distribution(choice, plan.cluster));
+    }
     return releases;
 }
 

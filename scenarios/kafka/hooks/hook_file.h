@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/native/supervisor/sandbox.h"
+#include "sim/non_copyable.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::real {

@@ -41,15 +41,15 @@ sim::Result<void, std::string> make_root(const Distribution& distribution) {
             "virtual time needs the folder of a JDK, but {} is not in one. Set JAVA_HOME",
             distribution.java.string()));
     }
-    TRY(make_once(distribution.jdk->root,
-                  [&](const std::filesystem::path& part) -> sim::Result<void, std::string> {
-                      TRY(fill_root(*distribution.jdk, part));
-                      // The archives of Kafka's classes extend this one of the JDK's classes.
-                      supervisor::Sandbox dump = java_in(part);
-                      dump.command.insert(dump.command.end(), {"-XX:+UseSerialGC", "-Xshare:dump"});
-                      dump.output = part / "archive.log";
-                      return run_alone(dump);
-                  }));
+    const auto fill = [&](const std::filesystem::path& part) -> sim::Result<void, std::string> {
+        TRY(fill_root(*distribution.jdk, part));
+        // The archives of Kafka's classes extend this one of the JDK's classes.
+        supervisor::Sandbox dump = java_in(part);
+        dump.command.insert(dump.command.end(), {"-XX:+UseSerialGC", "-Xshare:dump"});
+        dump.output = part / "archive.log";
+        return run_alone(dump);
+    };
+    TRY(make_once(distribution.jdk->root, fill));
     return make_once(distribution.derived / kCopiedJars,
                      std::bind_front(copy_without_dates, distribution.named_jars()));
 }

@@ -230,8 +230,9 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
 sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
                                                       const std::filesystem::path& folder,
                                                       supervisor::Clock clock) {
-    const auto nodes = TRY(make(distribution, model::ClusterConfig::combined(1), folder,
-                                TRY(jvm_for(distribution, folder, "", clock)), clock));
+    const auto sandbox = TRY(jvm_for(distribution, folder, "", clock));
+    const auto nodes =
+        TRY(make(distribution, model::ClusterConfig::combined(1), folder, sandbox, clock));
     NodeProcess& jvm = nodes->node("broker-1");
     // There is no proxy, so the node must reach itself directly.
     const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";

@@ -9,6 +9,7 @@
 #include "model/config/client_config.h"
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/target_text.h"
+#include "scenarios/plan/topology.h"
 #include "scenarios/run/target/external_clients.h"
 
 namespace assize::scenarios {

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
+#include "checkers/core/witness.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 #include "tests/model/text_equality.h"
 

@@ -115,10 +115,11 @@ void add_invalid_timestamps(Observation& seen) {
 }
 
 void observe_clock_jump(Observation& seen) {
+    add_invalid_timestamps(seen);
+    if (!seen.setup().sees_nodes) return;
     add_early_deletions(seen);
     add_early_tombstones(seen);
     add_late_coordinators(seen);
-    add_invalid_timestamps(seen);
 }
 
 }  // namespace
@@ -137,6 +138,7 @@ const Caveat kClockJump{
              .scenario = "clock_jump_deletes_records"},
     .explains =
         kStuckClients | kProcessing | kOfMissingTombstones | Anomalies{Anomaly::kWrongResult},
-    .observe = observe_clock_jump};
+    .observe = observe_clock_jump,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -7,27 +7,14 @@ namespace assize::checkers {
 
 namespace {
 
-/// From outside, an offset may have expired if the next owner got none, and the group had not
-/// committed for the partition within the retention time.
-void add_expiry_from_outside(Observation& seen, const Incident& incident) {
-    const sim::Instant* reset = sim::lookup(seen.trackers().outside.resets, incident.began);
-    if (!reset ||
-        (incident.kind != CauseKind::kOffsetLost && incident.kind != CauseKind::kNoOffset))
-        return;
-    const state::CommitRequest* last = nullptr;
-    for (const auto& each :
-         seen.ledger().commits().find(incident.group, incident.partition).requests) {
-        if (each.ok() && each.ended < incident.began) last = &each;
-    }
-    if (!last || *reset - last->began_at < seen.setup().cluster.offsets_retention) return;
-    seen.add(incident, {last->ended, fmt::format("the commit of offset {} was older than "
-                                                 "offsets.retention.minutes",
-                                                 last->offset)});
-}
-
 void observe_offsets_removed(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
-        if (!seen.setup().sees_nodes) add_expiry_from_outside(seen, *each);
+        if (each->expired) {
+            seen.add(*each,
+                     {each->expired->ended, fmt::format("the commit of offset {} was older than "
+                                                        "offsets.retention.minutes",
+                                                        each->expired->offset)});
+        }
         for (const state::CommittedOffset& commit :
              seen.ledger().commits().find(each->group, each->partition).written) {
             if (commit.removed == state::kNoEvent || each->began < commit.removed) continue;

@@ -25,8 +25,6 @@ void OutsideView::on_event(const Events& event) {
         if (fetched->require_stable) return;
         unstable_fetches.push_back({std::string(fetched->group), std::string(fetched->partition),
                                     event.id, last_coordinator_});
-    } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
-        if (set->reason == model::PositionReason::kReset) resets.emplace(event.id, event.at);
     } else if (const auto* send = event.as<model::SendInvoked>()) {
         timestamps_ms.emplace(event.id, sim::whole_ms(event.at.since_origin()) - send->age_ms);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {

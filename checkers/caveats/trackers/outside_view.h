@@ -19,7 +19,7 @@ public:
         EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
                 sim::HostWiped, sim::ProcessStarted, model::FaultBegan, model::MessageSent,
                 model::MessageReceived, model::ProducerBatchSent, model::ConsumerRebalanceEnded,
-                model::CommittedOffsetFetched, model::SendInvoked, model::ConsumerPositionSet>;
+                model::CommittedOffsetFetched, model::SendInvoked>;
 
     struct Attempt {
         sim::Instant at;
@@ -81,7 +81,6 @@ public:
     std::map<std::pair<std::string, sim::EventId>, sim::Instant> produce_arrivals;
     std::vector<LateCommit> late_commits;
     std::vector<Fetch> unstable_fetches;
-    std::map<sim::EventId, sim::Instant> resets;  // The times at which auto.offset.reset applied.
     std::map<sim::EventId, std::string> marker_senders;  // By WriteTxnMarkers request.
 
 private:

@@ -45,6 +45,21 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
     }
 }
 
+/// Clients do not see a coordinator remove an offset. A missing offset has expired, rather than
+/// been lost, if the group did not commit for the partition within the retention time.
+void settle_expiry(Incident& incident, const GroupPartition& history, sim::Duration retention) {
+    if (incident.kind != CauseKind::kOffsetLost && incident.kind != CauseKind::kNoOffset) return;
+    const auto next = std::ranges::find(history.stretches, incident.began, &Stretch::began);
+    if (next == history.stretches.end() || next->set_by() != model::PositionReason::kReset) return;
+    const state::CommitRequest* last = nullptr;
+    for (const state::CommitRequest& each : history.commits->requests) {
+        if (each.ok() && each.ended < incident.began) last = &each;
+    }
+    if (!last || next->turn->at - last->began_at < retention) return;
+    incident.expired = last;
+    if (incident.kind == CauseKind::kOffsetLost) incident.kind = CauseKind::kOffsetExpired;
+}
+
 /// Returns true if the incident is explained by an expired or deleted offset, or by a reset of the
 /// position. Transactions are then not the cause. A reset does not explain skipped inputs if the
 /// group had already committed an offset past these inputs.
@@ -294,6 +309,8 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
             CHECKER_ASSERT(each.first <= each.last, "an incident has a range of offsets");
+            if (!run.setup().sees_nodes)
+                settle_expiry(each, history, run.setup().cluster.offsets_retention);
             if (!part.pipeline) {
                 settle(each, run, ledger_);
             } else if (!is_by_position(each)) {

@@ -58,10 +58,10 @@ std::string fate_of_commit(const Incident& incident, const std::string& group,
                            const RunState& run) {
     switch (incident.kind) {
         case CauseKind::kOffsetExpired:
-            return fmt::format(
-                "group {} was empty, or did not read the topic, for longer than "
-                "offsets.retention.minutes={}",
-                group, run.setup().cluster.offsets_retention / sim::Duration::seconds(60));
+            return fmt::format("group {} {} for longer than offsets.retention.minutes={}", group,
+                               incident.expired ? "committed no offset for the partition"
+                                                : "was empty, or did not read the topic,",
+                               run.setup().cluster.offsets_retention / sim::Duration::seconds(60));
         case CauseKind::kOffsetDeleted:
             return "the committed offsets of group " + group + " were deleted";
         case CauseKind::kOffsetLost: return "the cluster lost a committed offset of group " + group;

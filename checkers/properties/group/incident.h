@@ -67,6 +67,9 @@ struct Incident {
     const state::CommitRequest* request = nullptr;
     /// The committed offset as the coordinator wrote it.
     const state::CommittedOffset* written = nullptr;
+    /// Without the events of nodes: the group's last acknowledged commit, if `other` got no offset
+    /// and that commit was older than offsets.retention.minutes by then. Otherwise null.
+    const state::CommitRequest* expired = nullptr;
     /// The event at which the first record was processed for the first time.
     sim::EventId processed = state::kNoEvent;
     /// The event at which the first record was processed again.

@@ -27,6 +27,7 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "all-replicas-lose-data",
     "assignment-sent-once",
     "auto-commit-skips-unvalidated-position",
+    "clock-jump",
     "consumer-refused",
     "cooperative-revocation-skips-commit",
     "coordinator-loads-uncommitted-state",
@@ -68,7 +69,16 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "unclean-leader-election",
 };
 
+/// Of the effects of a clock jump, only rejected timestamps are visible from outside.
+Plan plan_with_rejected_timestamps() {
+    const std::vector<std::string> settings{
+        R"(fault=[{at="1s",clock_jump={target="accounting-1",by="2h"}}])"};
+    const Scenario scenario = read_library_file("exactly_once_pipeline", settings);
+    return plan_of(scenario, scenario.seed);
+}
+
 Plan plan_of_caveat(std::string_view id) {
+    if (id == "clock-jump") return plan_with_rejected_timestamps();
     const Scenario scenario = read_library_file(std::string(checkers::find_caveat(id)->scenario));
     return plan_of(scenario, scenario.seed);
 }
@@ -254,6 +264,16 @@ TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_no_poll_shows_the_electi
     const checkers::Verdict verdict = verdict_without(elections);
     const checkers::CaveatInfo* cause = verdict.find("group.offsets-survive")->caveat;
     EXPECT_EQ(cause, checkers::find_caveat(elections.caveat));
+}
+
+TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {
+    const auto cause_in = [](const std::string& name) {
+        const Scenario scenario = read_library_file(name);
+        const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+        return verdict.groups.at(0).causes.at(0).kind;
+    };
+    EXPECT_EQ(cause_in("offset_expiry"), "offset_expired");
+    EXPECT_EQ(cause_in("offsets_topic_power_loss"), "offset_lost");
 }
 
 TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {

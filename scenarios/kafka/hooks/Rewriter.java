@@ -104,6 +104,8 @@ public final class Rewriter {
         }).instrument(bytes, ""));
         if (probes == firstProbe) return type;
         type.methods.removeIf(method -> method.name.equals("$jacocoInit"));
+        // An interface that was compiled for Java 8 gets an initializer that only fills that field.
+        type.methods.removeIf(method -> method.name.equals("<clinit>") && (method.access & ACC_SYNTHETIC) != 0);
         type.fields.removeIf(field -> field.name.equals("$jacocoData"));
         for (MethodNode method : type.methods) {
             InsnList code = method.instructions;

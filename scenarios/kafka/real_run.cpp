@@ -291,8 +291,7 @@ void RealRun::add_findings(RunResult& result) {
 
 sim::Result<std::string, std::string> choose_jvms(Plan& plan, const Progress& progress) {
     lift_soft_limits();
-    // A run without the stalls must have the same jars, or it would not show what they change.
-    if (jars_of(plan) != Jars::kOriginal) plan.kafka.jars = jars_of(plan);
+    pin_jars(plan);
     const std::vector<Distribution> releases = TRY(all_releases(plan, progress));
     std::optional<Jvms>& jvms = plan.kafka.jvms;
     if (jvms == Jvms::kCold) return "";

@@ -47,6 +47,10 @@ Jars jars_of(const Plan& plan) {
         std::ranges::any_of(plan.faults, stalls_thread) ? Jars::kStalls : Jars::kOriginal);
 }
 
+void pin_jars(Plan& plan) {
+    if (jars_of(plan) != Jars::kOriginal) plan.kafka.jars = jars_of(plan);
+}
+
 std::string part_that_needs_kafka(const Plan& plan) {
     if (!plan.share_consumers.empty()) return "[[share_consumer]]";
     if (plan.kafka != KafkaPlan{.jvms = plan.kafka.jvms, .jars = plan.kafka.jars})

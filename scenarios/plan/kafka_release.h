@@ -23,6 +23,9 @@ inline bool stalls_thread(const FaultPlan& fault) {
 }
 /// Returns KafkaPlan::jars, or else the kind that the plan's faults need.
 Jars jars_of(const Plan& plan);
+/// Stores rewritten jars in KafkaPlan::jars. A plan that is derived from `plan` then keeps them
+/// even without its stalls, so a comparison of the two runs shows only what the stalls change.
+void pin_jars(Plan& plan);
 /// Names the first part of the plan that needs real nodes, or returns an empty string.
 std::string part_that_needs_kafka(const Plan& plan);
 

@@ -471,16 +471,14 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
                            : command_of(options, *choice, {all.on}, all.clients);
     const auto lock = os::lock_folder(all.folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    const InterruptGuard interrupt_guard;
     if (compares) {
-        const InterruptGuard interrupt_guard;
         const auto code = compare_releases(all, chosen, common);
         if (!code && InterruptGuard::is_interrupt_requested())
             return print_error(ExitCode::kInterrupted, "interrupted");
         return code ? *code : print_error_lines(ExitCode::kCannotWrite, code.error());
     }
     say_adaptation(all, common);
-
-    const InterruptGuard interrupt_guard;
     auto done = write_plans(all).and_then([&] { return run_on_model(all, common); });
     if (!done && InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");

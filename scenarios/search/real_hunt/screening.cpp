@@ -44,8 +44,7 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
     plan.clients = parts.clients;
     if (!plan.kafka.jvms) plan.kafka.jvms = parts.jvms;
     if (parts.jars) plan.kafka.jars = parts.jars;
-    // The jars must not change when the shrinker removes the last stall.
-    if (jars_of(plan) != Jars::kOriginal) plan.kafka.jars = jars_of(plan);
+    pin_jars(plan);
     if (plan.on) {
         if (parts.bug) plan.cluster.bug.reset();
         std::erase_if(plan.faults, [&](const FaultPlan& fault) {

@@ -74,7 +74,8 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
     {Property::kLogIntegrity, "log.integrity", PropertyCategory::kLog,
      "a log has all appended records without a gap or change, also after a restart"},
     {Property::kOrderKey, "order.key", PropertyCategory::kOrder,
-     "the records of one key are delivered in the order in which they were sent"},
+     "the records of one key go to one partition, and are stored in the order in which they were "
+     "sent"},
     {Property::kNoSkip, "order.no-skip", PropertyCategory::kOrder,
      "no consumer skips a record of the log"},
     {Property::kOffsetStable, "order.offset-stable", PropertyCategory::kOrder,

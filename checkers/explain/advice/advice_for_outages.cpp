@@ -157,9 +157,16 @@ void add_timeouts_of_client(std::vector<Advice>& advice, const RunConfig& setup,
             if (std::atoll(present.c_str()) > std::atoll(proposed.text.c_str()))
                 add_if_new(advice, {"", name, key, present, proposed.text});
         };
-        if (wait.activity == Activity::kWrite) return add(KeyOwner::kProducer, wait.client);
+        if (wait.activity == Activity::kWrite) add(KeyOwner::kProducer, wait.client);
+        // The consumers wait for a silent leader too. That does not show while nothing is written.
+        const bool hides_readers = wait.activity == Activity::kWrite &&
+                                   wait.kind == OutageKind::kNoLeader &&
+                                   key == "request.timeout.ms";
         for (const ConsumerSetup& each : setup.consumers) {
-            if (wait.client == (each.membership ? "group " + each.membership->group : each.name))
+            const std::string reader =
+                each.membership ? "group " + each.membership->group : each.name;
+            if (hides_readers ? sim::contains(each.topics, wait.topic)
+                              : wait.activity == Activity::kRead && wait.client == reader)
                 add(KeyOwner::kConsumer, each.name);
         }
     };
@@ -202,7 +209,11 @@ void add_members_for_lag(std::vector<Advice>& advice, const std::string& group,
 /// A member can take over from an absent one only if it exists, and if the other's session ends.
 void add_takeover(std::vector<Advice>& advice, Situation run, const Outage& outage) {
     if (outage.kind != OutageKind::kDeadMember || outage.length() <= kOrdinaryFailover) return;
-    add_members(advice, outage.subject, 2, run.setup);
+    // A second member repeats or skips records after a crash just as the first one does. It would
+    // seem to prevent that whenever it takes the partitions away from the target of the fault.
+    const GroupSummary* group =
+        sim::find_by(run.verdict.groups, outage.subject, &GroupSummary::group);
+    if (!group || group->causes.empty()) add_members(advice, outage.subject, 2, run.setup);
     const auto members = members_of(outage.subject, run.setup);
     if (members.empty()) return;
     const bool is_classic =

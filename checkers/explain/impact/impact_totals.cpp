@@ -220,6 +220,12 @@ private:
              .what = "records sent",
              .property = explained_by({Property::kAtMostOnce, Property::kExactlyOnce}),
              .sentence = "the records are in the log more than once"});
+        add({.impact = Impact::kRepeated,
+             .records = exposure_of(verdict_, Property::kAtMostOnce, "written_twice_for_that"),
+             .of = exposure_of(verdict_, Property::kAtMostOnce, "sent_again_by_application"),
+             .what = "records that the application sent again",
+             .sentence = "a send that had failed was written nevertheless. For Kafka, each call of "
+                         "send() is a new record, even with enable.idempotence=true"});
     }
 
     /// Adds the duplicates that no guarantee covers. For example, a consumer without a group reads
@@ -252,6 +258,13 @@ private:
         add_order(by_producer ? Property::kOrderProducer : Property::kOrderKey, run_impact_.sent,
                   "records sent");
         add_order(Property::kOrderPartition, delivered, "records delivered");
+        add({.impact = Impact::kReordered,
+             .records = exposure_of(verdict_, Property::kOrderKey, "overtaken_in_new_partition"),
+             .of = run_impact_.sent,
+             .what = "records sent",
+             .sentence = "the number of partitions changed, so keys moved to other partitions, and "
+                         "their new records were read before their old ones. Kafka keeps the order "
+                         "only within a partition"});
         // When a record is lost, readers can see different records at its offset. That is only a
         // consequence of the loss, so do not report it as a reordering.
         if (run_impact_.lost == 0)

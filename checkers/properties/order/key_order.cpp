@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 #include <vector>
 
@@ -81,6 +82,41 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const PartitionMismatc
     builder.close();
 }
 
+/// Counts the records that a consumer or a group first received after a later record with the same
+/// key, which the partitioner had sent to another partition.
+std::int64_t count_overtaken(const Ledger& ledger) {
+    using Reader = std::pair<std::uint32_t, std::uint32_t>;  // A group, or else a consumer.
+    std::map<Reader, std::vector<std::pair<sim::EventId, SendRef>>> deliveries;
+    for (const state::ReadSpan& span : ledger.read_spans().all()) {
+        if (span.is_final()) continue;
+        auto& all = deliveries[{span.group, span.concerns_group() ? kNoNumber : span.reader}];
+        for (const state::Delivery& each : span.deliveries) {
+            if (each.send.known()) all.emplace_back(each.event, each.send);
+        }
+    }
+    std::set<SendRef> overtaken;
+    for (auto& [reader, all] : deliveries) {
+        std::ranges::sort(all);
+        std::set<SendRef> received;
+        // Keyed by the producer, its incarnation, the topic and the record key.
+        std::map<std::array<std::uint32_t, 4>, SendRef> latest;
+        for (const auto& [event, ref] : all) {
+            const Send& send = ledger.sends().at(ref);
+            if (send.key == kNoNumber || send.partition == kNoNumber || send.partition_asked ||
+                !received.insert(ref).second)
+                continue;
+            SendRef& last =
+                latest.try_emplace({ref.producer, send.incarnation, send.topic, send.key}, ref)
+                    .first->second;
+            if (ref < last && ledger.partition_name(ledger.sends().at(last).partition) !=
+                                  ledger.partition_name(send.partition))
+                overtaken.insert(ref);
+            last = std::max(last, ref);
+        }
+    }
+    return std::ssize(overtaken);
+}
+
 bool has_keys(const Ledger& ledger) {
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         for (const Send& send : ledger.sends().of(producer)) {
@@ -113,7 +149,13 @@ Findings KeyOrder::finish(const RunState& run) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     };
-    for (const PartitionMismatch& each : find_strayings(ledger, partitions_of_key)) {
+    const bool has_moved_key = !find_strayings(ledger, [](const auto&) { return 1U; }).empty();
+    if (!has_moved_key) return findings;
+    const auto mismatches = find_strayings(ledger, partitions_of_key);
+    // Kafka's documentation warns of this effect (Modifying topics), so it is no violation.
+    if (mismatches.empty())
+        findings.exposure["overtaken_in_new_partition"] = count_overtaken(ledger);
+    for (const PartitionMismatch& each : mismatches) {
         const Send& send = ledger.sends().at(each.other);
         findings.violations.push_back(
             {.anomaly = Anomaly::kMisplacedWrite,

@@ -169,10 +169,16 @@ private:
         }
         // Compare in tenths, so that a few milliseconds do not outweigh a further change.
         sim::stable_sort(helpful, {}, [&](const Fix& fix) {
-            return sim::collect<std::int64_t>(problems_, [&](EffectKind kind) {
-                const EffectSizes& after = fix.run.effects;
+            const EffectSizes& after = fix.run.effects;
+            auto rank = sim::collect<std::int64_t>(problems_, [&](EffectKind kind) {
                 return is_problem(kind, after) ? 1 + (after[kind] * 20 / before_[kind] + 1) / 2 : 0;
             });
+            // Of two fixes for the main problem, prefer the one that brings no new problem.
+            const auto is_new = [&](EffectKind kind) {
+                return is_problem(kind, after) && !is_problem(kind, before_);
+            };
+            rank.insert(rank.begin() + 1, std::ranges::any_of(checkers::kEffectKinds, is_new));
+            return rank;
         });
         return helpful;
     }

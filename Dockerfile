@@ -1,4 +1,4 @@
-# An image that contains the Debian package of Assize. The guide is docs/containers.md.
+# An image that contains the Debian package of Assize. The guide is docs/guides/install.md#containers.
 #
 #   docker build --tag localhost/assize .
 #   docker build --tag localhost/assize --build-context packages=build/packages .

@@ -1,4 +1,4 @@
-// The table that orders the results of a run. Source: docs/reports.md#the-result-line.
+// The table that orders the results of a run. Source: docs/guides/results.md#the-result-line.
 
 #include <algorithm>
 #include <utility>

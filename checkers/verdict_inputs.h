@@ -1,7 +1,7 @@
 #pragma once
 
 // The inputs of a verdict, apart from the trace. CheckerSet turns them into the verdict, and
-// nothing changes the verdict afterwards (docs/adr/0015).
+// nothing changes the verdict afterwards (docs/internals/adr/0015).
 
 #include <functional>
 #include <optional>

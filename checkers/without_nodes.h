@@ -2,7 +2,7 @@
 
 // Limits what a run checks if its nodes are real Kafka processes. Assize cannot observe the events
 // inside such nodes. See RunConfig::sees_nodes.
-// Source: docs/kafka/invariants.md#without-the-nodes-events.
+// Source: docs/internals/invariants.md#without-the-nodes-events.
 
 #include <vector>
 

@@ -7,7 +7,7 @@ endif()
 execute_process(COMMAND "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_LIST_DIR}/build_jobs.py"
                         ${CMAKE_CXX_COMPILER_ID}
                 OUTPUT_VARIABLE jobs OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
-message(STATUS "Compilers at the same time: ${jobs} (see docs/building.md)")
+message(STATUS "Compilers at the same time: ${jobs} (see docs/internals/building.md)")
 set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${jobs})
 set(CMAKE_JOB_POOL_COMPILE compilers)
 set(CMAKE_JOB_POOL_LINK compilers)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints the number of compilers that may run at the same time (docs/building.md).
+"""Prints the number of compilers that may run at the same time (docs/internals/building.md).
 
     cmake/build_jobs.py [GNU|Clang]
 

@@ -3,7 +3,8 @@
 
     cmake/hot_sources.py
 
-It builds the preset `profile`, and needs the packages linux-perf and llvm-19 (docs/adr/0028).
+It builds the preset `profile`, and needs the packages linux-perf and llvm-19
+(docs/internals/adr/0028).
 """
 
 import os

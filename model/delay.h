@@ -1,6 +1,6 @@
 #pragma once
 
-// Delays inside a node: docs/delays.md.
+// Delays inside a node: docs/guides/faults.md#delays-inside-a-node.
 
 #include <memory>
 

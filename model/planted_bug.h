@@ -11,8 +11,8 @@ namespace assize::model {
 /// `assize run --bug`. It is not part of Kafka's configuration: `ClusterConfig::bug`
 /// selects it.
 ///
-/// Each changes a single rule that is correct in Kafka. docs/museum.md has the promise that each
-/// real bug breaks, and docs/planted-bugs.md that of each invented one.
+/// Each changes a single rule that is correct in Kafka. docs/findings/museum.md has the promise
+/// that each real bug breaks, and docs/internals/planted-bugs.md that of each invented one.
 ///
 /// The enumerators are in planted_bug_list.h, so that a new bug does not rebuild the whole model.
 enum class PlantedBug : std::uint8_t;

@@ -19,7 +19,7 @@ embed_text(search/confirm/guarantees.tsv)
 embed_text(cli/info/init.toml)
 embed_text(cli/info/init_app.toml)
 
-# The library that other projects link (docs/embedding.md).
+# The library that other projects link (docs/guides/cpp.md#a-cluster-in-your-own-program).
 assize_library(
   scenarios
   FOLDERS plan run kafka search/batch testing
@@ -47,7 +47,8 @@ assize_precompile(
   model/events.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
   scenarios/run/run_folder.h)
 
-# The cache keeps what supervised JVMs have written for each state of this code (docs/adr/0033).
+# The cache keeps what supervised JVMs have written for each state of this code
+# (docs/internals/adr/0033).
 set(folders ../sim kafka/clients kafka/hooks kafka/nodes kafka/warm)
 set(supervisor "")
 foreach(suffix IN ITEMS .cpp .h .java)
@@ -63,7 +64,7 @@ add_custom_command(
   VERBATIM)
 target_sources(assize_scenarios PRIVATE "${sum}")
 
-# `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).
+# `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/internals/adr/0020).
 assize_unit(assize_scenarios batch NOT_FOR_RUN search/batch kafka testing plan/format/fault_json.cpp
             plan/format/schema.cpp run/monitor/status_json.cpp)
 assize_unit(assize_scenarios plans plan run)
@@ -100,7 +101,7 @@ assize_unit(assize_tools tools NOT_FOR_RUN audit search cli/check cli/info cli/i
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
 install(DIRECTORY library/ DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios")
 install(
-  DIRECTORY "${PROJECT_SOURCE_DIR}/docs/kafka/reproductions"
+  DIRECTORY "${PROJECT_SOURCE_DIR}/docs/findings/reproductions"
   DESTINATION "${CMAKE_INSTALL_DATADIR}/assize"
   FILES_MATCHING
   PATTERN "*.toml")

@@ -1,4 +1,4 @@
-# Runs the long checks, and the tests on other systems, every night. See docs/building.md.
+# Runs the long checks, and the tests on other systems, every night. See docs/internals/building.md.
 # This workflow has not run yet, so Ubuntu and arm64 are untested.
 name: nightly
 

@@ -103,7 +103,7 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
         const std::vector<std::string> written = traffic.topics_written();
         return MissingCheck{
             "the results of the application. To compare them with a run without faults, add these "
-            "lines to the scenario (see docs/services.md).",
+            "lines to the scenario (see docs/guides/services.md).",
             {"[[app.result]]",
              written.empty() ? R"(of = { command = "COMMAND THAT PRINTS THE RESULT" })"
                              : fmt::format("of = \"{}\"", written.back()),
@@ -236,7 +236,7 @@ public:
             outside.impacts.push_back(std::move(impact));
         }
         PropertyVerdict unknown;
-        unknown.summary = "requests do not show it: see docs/applications.md";
+        unknown.summary = "requests do not show it: see docs/guides/applications.md";
         unasked_doubts_.push_back(
             client_error(unknown, not_guaranteed("the scenario has no [[app.delivery]]"), 0));
         if (!findings_.was_tested && findings_.doubts.empty()) findings_.doubts = unasked_doubts_;

@@ -32,7 +32,8 @@ struct Comparison {
     std::string doubt_of_repeat = {};
 };
 
-/// Counts the inputs of a delivery that have no output or too many outputs (docs/applications.md).
+/// Counts the inputs of a delivery that have no output or too many outputs
+/// (docs/guides/applications.md#declaring-guarantees).
 ///
 /// Each send that wrote an identity to the input requires one output with that identity. More
 /// outputs are allowed if the input log has duplicates, up to one output for each copy in that log.

@@ -1,6 +1,6 @@
 #pragma once
 
-// The guarantees app.result and app.check. See docs/services.md.
+// The guarantees app.result and app.check. See docs/guides/services.md.
 
 #include <string>
 

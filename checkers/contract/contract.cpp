@@ -187,7 +187,7 @@ Guarantee without_verification() {
 /// Returns whether Kafka gives the guarantee for the records of a producer. Returns std::nullopt if
 /// the guarantee does not depend on the producer's configuration.
 /// Source: the invariants `written_at_most_once` and `written_in_order`;
-/// docs/kafka/rules.md#loss-of-records.
+/// docs/internals/rules.md#loss-of-records.
 std::optional<Guarantee> guarantee_for_producer(Property property, const ProducerSetup& producer) {
     switch (property) {
         case Property::kAckedSurvives:

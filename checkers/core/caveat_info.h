@@ -39,7 +39,7 @@ enum class CausePlace : std::uint8_t {
 ENUM_NAMES(CausePlace);
 
 /// The description of a known cause of violations, as users see it. Users rely on the ids, so the
-/// ids must not change (docs/caveats.md).
+/// ids must not change (docs/reference/caveats.md).
 struct CaveatInfo {
     std::string_view id;  // "producer-snapshot-keeps-one-batch"
     CaveatKind kind;

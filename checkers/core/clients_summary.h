@@ -56,7 +56,7 @@ struct ClientWarning {
     sim::Duration pause = sim::Duration::zero();  // The length of a "commit_pause".
 };
 
-/// The activity of the real clients in a session. See docs/reports.md#real-clients.
+/// The activity of the real clients in a session. See docs/reference/files.md#real-clients.
 /// A step is a request that changes some state, or a Fetch response that contains records.
 struct ClientsSummary {
     sim::Instant began = sim::Instant::origin();

@@ -7,7 +7,7 @@
 namespace assize::checkers {
 
 /// Counts what happened to the records that a real application had to deliver. See
-/// docs/applications.md.
+/// docs/guides/applications.md#declaring-guarantees.
 /// Invariant: records = once + repeated + lost + behind + unchecked.
 struct DeliverySummary {
     /// The name of the input topic, or an empty string if the application has no input topic. Such
@@ -42,7 +42,7 @@ struct ResultRecord {
     auto operator<=>(const ResultRecord&) const = default;
 };
 
-/// The results of a real application in one run (see [[app.result]] in docs/services.md).
+/// The results of a real application in one run (see [[app.result]] in docs/guides/services.md).
 struct ObservedResults {
     std::string problem = {};  // The reason why the results are not known, or an empty string.
     std::uint64_t input = 0;   // A hash of the records that the scenario's producers have written.

@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 /// Finds the partition of __consumer_offsets that stores the state of a group, or the partition of
 /// __transaction_state that stores the state of a transactional id.
-/// Source: docs/kafka/rules.md#coordinators.
+/// Source: docs/internals/rules.md#coordinators.
 class OffsetsTopic {
 public:
     using Events = EventOf<model::PartitionChanged>;

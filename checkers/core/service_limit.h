@@ -8,7 +8,8 @@
 
 namespace assize::checkers {
 
-/// A measurement for which a scenario can set a limit. See docs/results.md#limits-on-service.
+/// A measurement for which a scenario can set a limit. See
+/// docs/guides/results.md#limits-on-service.
 enum class Measure : std::uint8_t {
     kFailedSends,
     kWriteOutage,

@@ -1,7 +1,7 @@
 #pragma once
 
 // Decides what the segment files of real replicas show at the end of a run. These functions read no
-// files themselves. Source: docs/confirm.md#inside-the-nodes.
+// files themselves. Source: docs/internals/real-kafka.md#observing-the-nodes.
 
 #include <cstdint>
 #include <map>

@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 /// The conditions that the internal state of the nodes must always satisfy. The class WhiteBox
 /// checks them.
-/// Source: docs/kafka/invariants.md.
+/// Source: docs/internals/invariants.md.
 // clang-format off
 enum class Invariant : std::uint8_t {
     // Logs.

@@ -62,7 +62,7 @@ Findings check_read_committed(const RunState& run);
 /// the same partition. A record must not be in any log if its producer reported that the record was
 /// definitely not written.
 /// Source: the invariant `only_sent_is_delivered`;
-/// docs/kafka/rules.md#what-an-error-says-about-a-record.
+/// docs/internals/rules.md#what-an-error-says-about-a-record.
 Findings check_no_phantom(const RunState& run);
 
 /// Checks order.no-skip: a reader must not skip an existing record between two consecutive

@@ -17,7 +17,7 @@ namespace assize::checkers {
 
 /// Records the periods in which names, addresses, ids, the orchestrator, a poison record or a
 /// saturated resource held up a process. Explanations of outages and caveats both use them. See
-/// docs/operations.md.
+/// docs/guides/faults.md#faults-of-the-deployment.
 class Obstacles {
 public:
     using Events =

@@ -36,7 +36,7 @@ namespace assize::checkers::state {
 ///
 /// Time is linear in the number of records. Memory is linear in the number of batches and distinct
 /// keys. Each record of a batch adds a few bytes (see PackedVector).
-/// Source: docs/kafka/invariants.md#histories-of-clients.
+/// Source: docs/internals/invariants.md#histories-of-clients.
 class Ledger : sim::NonCopyable {
 public:
     using WrittenBatchEvents =

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Makes the packages from a finished build, and prints their paths (docs/install.md).
+"""Makes the packages from a finished build, and prints their paths (docs/guides/install.md).
 
     build.py BUILD FOLDER
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Builds the program for the packages, with a profile and link-time optimisation (docs/adr/0027).
+"""Builds the packaged program with a profile and link-time optimisation (docs/internals/adr/0027).
 
     optimise.py
 

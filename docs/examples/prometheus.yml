@@ -1,4 +1,4 @@
-# Scrapes `assize serve --http 9404`: see docs/monitoring.md.
+# Scrapes `assize serve --http 9404`: see docs/guides/applications.md#testing-your-alerts.
 global:
   scrape_interval: 1s
 rule_files: [alerts.yml]

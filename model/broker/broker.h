@@ -44,7 +44,7 @@ struct BrokerContext {
 /// The parts of a broker that are the same with KRaft and with ZooKeeper, for one incarnation:
 /// replicas, coordinators and listeners. A Membership starts them and gives them their metadata.
 ///
-/// Source: BrokerServer, KafkaServer; docs/kafka/rules.md#broker-lifecycle. Departs:
+/// Source: BrokerServer, KafkaServer; docs/internals/rules.md#broker-lifecycle. Departs:
 /// there are no delegation tokens; of a broker's dynamic settings
 /// only these have an effect: those that topics inherit, throttles, and those of the log cleaner
 /// and of consumer groups.

@@ -34,9 +34,9 @@ struct Charge {
 /// token bucket. The quotas are read from the image for each request, so a change has an effect at
 /// once. Throttle times are whole milliseconds.
 ///
-/// Source: ClientQuotaManager, ControllerMutationQuotaManager; docs/kafka/rules.md#client-quotas.
-/// Departs: a client is measured only while it has a quota; `request_percentage` and
-/// `connection_creation_rate` have no effect.
+/// Source: ClientQuotaManager, ControllerMutationQuotaManager;
+/// docs/internals/rules.md#client-quotas. Departs: a client is measured only while it has a quota;
+/// `request_percentage` and `connection_creation_rate` have no effect.
 class ClientQuotaManager {
 public:
     /// Requires: `config` outlives this object.

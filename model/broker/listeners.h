@@ -31,8 +31,8 @@ struct BrokerListener {
 /// Returns the listeners in the server.properties of a broker on `host`, without that of a
 /// controller. The first one is for other brokers.
 /// Fails: if Kafka would not start with them, or like security::listener_security().
-/// Source: docs/kafka/rules.md#listeners. Departs: a host has one network interface, so the host
-/// in `listeners` is only the default for `advertised.listeners`.
+/// Source: docs/internals/rules.md#listeners. Departs: a host has one network interface, so the
+/// host in `listeners` is only the default for `advertised.listeners`.
 sim::Result<std::vector<BrokerListener>, config::ConfigError> listeners_of(
     const config::Settings& file, const std::string& host);
 

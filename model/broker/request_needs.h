@@ -22,7 +22,7 @@ struct Need {
 
 /// The rights that the requests of an API need. A forwarded request needs them at the controller.
 /// tests/conformance/every_api_test.cpp fails if a node does not ask for exactly these.
-/// Source: KafkaApis, ControllerApis; docs/kafka/rules.md#authorization-of-requests.
+/// Source: KafkaApis, ControllerApis; docs/internals/rules.md#authorization-of-requests.
 struct RequestNeeds {
     wire::ApiKey key;
     /// Rights without which the request fails before its handler runs, in the order of the checks.

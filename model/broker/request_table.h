@@ -45,7 +45,7 @@ rpc::ApiVersionTable versions_of(const RequestTable<Services>& table) {
 }
 
 /// Decodes a request. Fails: kUnsupportedVersion; also for some versions that are listed only
-/// because clients check for them: docs/kafka/rules.md#request-versions.
+/// because clients check for them: docs/internals/rules.md#request-versions.
 template <class Request>
 sim::Result<Request, RejectionReason> read_request(const rpc::RequestContext& context,
                                                    wire::Reader& body) {

@@ -42,7 +42,7 @@ bool is_eligible(const ClusterView& view, const Member& member) {
     return broker && broker->is_active() && (is_any_epoch || broker->epoch.value() == member.epoch);
 }
 
-// Each check relies on the earlier ones: docs/kafka/rules.md#changes-of-the-isr.
+// Each check relies on the earlier ones: docs/internals/rules.md#changes-of-the-isr.
 ErrorCode validate(const ClusterView& view, BrokerId sender, const PartitionRegistration& partition,
                    const Wanted& wanted, const std::vector<Member>& isr) {
     // A leader with newer epochs has received metadata from a newer controller.

@@ -77,7 +77,7 @@ Decision<ControllerResult<wire::UpdateFeaturesResponse>> update_features(
 Decision<ControllerResult<wire::ElectLeadersResponse>> elect_leaders(
     const ClusterView& view, const wire::ElectLeadersRequest& request);
 
-/// Moves partitions to other brokers, or cancels that: docs/kafka/rules.md#reassignment.
+/// Moves partitions to other brokers, or cancels that: docs/internals/rules.md#reassignment.
 /// A partition on the move is compared with the replicas that it had before.
 /// Codes of a partition: kUnknownTopicOrPartition, kInvalidReplicaAssignment,
 /// kNoReassignmentInProgress, kInvalidReplicationFactor.

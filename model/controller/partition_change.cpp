@@ -105,8 +105,8 @@ std::size_t PartitionChangeBuilder::effective_min_isr() const {
 
 // Kafka lets a broker stay in the ELR, or enter it, even if it is no longer a replica.
 // Source: PartitionChangeBuilder.maybePopulateTargetElr;
-// docs/kafka/removed-replica-stays-eligible.md. Departs: Kafka limits the minimum by the number of
-// replicas of partition 0 before the change.
+// docs/findings/removed-replica-stays-eligible.md. Departs: Kafka limits the minimum by the number
+// of replicas of partition 0 before the change.
 void PartitionChangeBuilder::settle_elr() {
     if (!has_elr(view_) || isr.size() >= effective_min_isr()) {
         elr_.clear();

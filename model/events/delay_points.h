@@ -8,7 +8,7 @@
 namespace assize::model {
 
 /// A place at which the work of a Kafka node can be late, because it waits for a thread.
-/// Source: docs/delays.md#the-points.
+/// Source: docs/reference/fault-actions.md#delay-points.
 enum class DelayPoint : std::uint8_t {
     kRequestQueue,
     kResponseQueue,

@@ -21,7 +21,7 @@ namespace assize::model::log {
 using AppendOrigin = AppendedBy;
 
 /// One verification that a transaction includes the partition:
-/// docs/kafka/rules.md#transactional-writes
+/// docs/internals/rules.md#transactional-writes
 using VerificationGuard = sim::Id<struct VerificationGuardTag, std::uint64_t>;
 
 /// The terms of an append that begins or ends a transaction in the log.

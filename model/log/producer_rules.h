@@ -74,7 +74,7 @@ struct ProducerContext {
 /// Fails: kInvalidProducerEpoch, kOutOfOrderSequenceNumber, kInvalidTxnState,
 /// kTransactionCoordinatorFenced.
 /// Source: Kafka, UnifiedLog.analyzeAndValidateProducerState, ProducerAppendInfo;
-/// docs/kafka/rules.md#idempotent-producers, docs/kafka/rules.md#transactional-writes.
+/// docs/internals/rules.md#idempotent-producers, docs/internals/rules.md#transactional-writes.
 sim::Result<std::optional<BatchMetadata>, wire::ErrorCode> check_producer(
     const wire::RecordBatchView& batch, const ProducerContext& context);
 

@@ -58,7 +58,7 @@ public:
     };
     /// Rebuilds the state of the producers at `end` from the last valid snapshot and the batches
     /// after it. Departs: Kafka forgets the uncommitted markers below that snapshot
-    /// (docs/kafka/rules.md#transaction-markers).
+    /// (docs/internals/rules.md#transaction-markers).
     DiskResult<ProducerStates> rebuild(sim::Fiber& fiber, const LogSegments& segments,
                                        Bounds bounds);
 

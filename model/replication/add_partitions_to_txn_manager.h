@@ -29,7 +29,7 @@ struct TransactionalProducer {
 };
 
 /// The step that a leader takes before the first write of a transaction to a partition. It depends
-/// on the version of the request: docs/kafka/rules.md#transactional-writes
+/// on the version of the request: docs/internals/rules.md#transactional-writes
 enum class TransactionSupportedOperation : std::uint8_t {
     kDefaultError,           // Verifies. The client does not know TRANSACTION_ABORTABLE.
     kGenericErrorSupported,  // Verifies.

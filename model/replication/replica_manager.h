@@ -99,7 +99,7 @@ public:
     BrokerEpoch broker_epoch() const { return broker_epoch_; }
     const config::BrokerConfig& config() const { return options_.config; }
 
-    /// Changes the roles of replicas, in the order of docs/kafka/rules.md#applying-metadata.
+    /// Changes the roles of replicas, in the order of docs/internals/rules.md#applying-metadata.
     /// Requires: started; the image is newer than that of the last call.
     void apply(sim::Fiber& fiber, const metadata::MetadataDelta& delta,
                const metadata::MetadataImage& image);

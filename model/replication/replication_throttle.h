@@ -18,7 +18,7 @@ namespace assize::model::replication {
 ///
 /// The rate is the number of bytes recorded in the last windows, divided by the time since the
 /// oldest of them began, or by one window if that is longer. Source: Kafka, ReplicationQuotaManager
-/// and SimpleRate; docs/kafka/rules.md#replication-throttles.
+/// and SimpleRate; docs/internals/rules.md#replication-throttles.
 class ReplicationQuota {
 public:
     using Windows = rpc::SampledRate::Windows;
@@ -36,7 +36,7 @@ private:
 };
 
 /// Limits the replication traffic of the throttled replicas of a broker, either of leaders or of
-/// followers. See docs/kafka/rules.md#replication-throttles.
+/// followers. See docs/internals/rules.md#replication-throttles.
 class ReplicationThrottle {
 public:
     explicit ReplicationThrottle(ReplicationQuota::Windows windows) : quota_(windows) {}

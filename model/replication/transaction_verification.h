@@ -16,7 +16,7 @@ namespace assize::model::replication {
 
 /// Verifies that transactions include the partitions of this broker to which they write.
 /// Source: Kafka, ReplicaManager.maybeSendPartitionsToTransactionCoordinator (KIP-890);
-/// docs/kafka/rules.md#transactional-writes
+/// docs/internals/rules.md#transactional-writes
 class TransactionVerification {
 public:
     /// Requires: the arguments outlive this object.

@@ -13,7 +13,7 @@ namespace assize::model::rpc {
 /// check. Returns none for an invalid request, and omits negative epochs, which mean "unknown".
 ///
 /// Produce and Fetch are too frequent to be decoded twice. The checkers judge these two, and the
-/// other requests that are missing here, by their effects (docs/kafka/guards.tsv).
+/// other requests that are missing here, by their effects (docs/internals/guards.tsv).
 std::vector<CarriedEpoch> carried_epochs(const wire::RequestHeader& header,
                                          const wire::Reader& body);
 

@@ -1,5 +1,5 @@
 // The client's side of TLS and SASL. Source: SaslClientAuthenticator, ScramSaslClient; RFC 4616,
-// RFC 5802; docs/kafka/rules.md#clients-that-are-refused.
+// RFC 5802; docs/internals/rules.md#clients-that-are-refused.
 
 #include <fmt/format.h>
 

@@ -18,7 +18,7 @@ namespace assize::model::rpc {
 /// The login of one connection to a node with security: the handshakes of TLS and SASL, the
 /// principal, and the expiry of the session (KIP-368). It decides which requests reach the handler.
 /// Invariant: the principal of the connection does not change after its first login.
-/// Source: SaslServerAuthenticator, KafkaChannel; docs/kafka/rules.md#logins.
+/// Source: SaslServerAuthenticator, KafkaChannel; docs/internals/rules.md#logins.
 class ServerChannel {
 public:
     /// `context` is that of the current request; the channel sets its principal.

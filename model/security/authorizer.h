@@ -53,8 +53,8 @@ struct Action {
 
 /// Decides by ACLs: a super user may do everything; otherwise a Deny wins over each Allow. An Allow
 /// of Read, Write, Delete or Alter implies Describe, and one of AlterConfigs DescribeConfigs.
-/// Source: StandardAuthorizerData; docs/kafka/rules.md#the-authorizer. Departs: the host of an ACL
-/// is one address, not a range.
+/// Source: StandardAuthorizerData; docs/internals/rules.md#the-authorizer. Departs: the host of an
+/// ACL is one address, not a range.
 struct StandardAuthorizer {
     std::vector<std::string> super_users = {};
     /// Allows all operations on a resource to which no ACL applies, for whichever principal.

@@ -54,9 +54,9 @@ std::optional<config::SecurityProtocol> protocol_of(const config::Settings& file
 /// Returns the security of a listener in a node's server.properties. One without a protocol is
 /// PLAINTEXT. No error message has a password.
 /// Fails: if Kafka would not start with it, or if it needs an unsupported mechanism or file.
-/// Source: docs/kafka/rules.md#logins. Departs: there is no JAAS file. `sasl.jaas.config` without a
-/// prefix takes its place, and SCRAM needs no JAAS entry to accept logins. Changes of these keys on
-/// a running broker have no effect.
+/// Source: docs/internals/rules.md#logins. Departs: there is no JAAS file. `sasl.jaas.config`
+/// without a prefix takes its place, and SCRAM needs no JAAS entry to accept logins. Changes of
+/// these keys on a running broker have no effect.
 sim::Result<ListenerSecurity, config::ConfigError> listener_security(const config::Settings& file,
                                                                      std::string_view listener);
 

@@ -35,8 +35,8 @@ struct CoordinatorShard {
 ///
 /// If a leader has a later epoch of the producer or of the coordinator, it rejects the markers for
 /// good, and they are dropped.
-/// Source: Kafka, TransactionMarkerChannelManager; docs/kafka/rules.md#transactions. Departs: waits
-/// before it repeats a marker.
+/// Source: Kafka, TransactionMarkerChannelManager; docs/internals/rules.md#transactions. Departs:
+/// waits before it repeats a marker.
 class MarkerSender {
 public:
     struct Options {

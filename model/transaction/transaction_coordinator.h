@@ -35,7 +35,7 @@ namespace assize::model::transaction {
 /// Each request for a transactional id can fail with kInvalidRequest if the id is empty, with
 /// kNotCoordinator, with kCoordinatorLoadInProgress, and with coordinator::error_of_append() if its
 /// record cannot be written. Any number of fibers can use it.
-/// Source: Kafka, TransactionCoordinator; docs/kafka/rules.md#transactions.
+/// Source: Kafka, TransactionCoordinator; docs/internals/rules.md#transactions.
 class TransactionCoordinator final : public replication::LeadershipListener {
 public:
     struct Options {

@@ -15,7 +15,7 @@
 namespace assize::model::transaction {
 
 /// The state of a transactional id. The numbers are those in the log.
-/// Source: Kafka, TransactionState; docs/kafka/rules.md#transactions.
+/// Source: Kafka, TransactionState; docs/internals/rules.md#transactions.
 enum class TransactionState : std::int8_t {
     kEmpty = 0,              // No transaction since the producer started.
     kOngoing = 1,            // Partitions were added.

@@ -32,7 +32,7 @@ namespace assize::model::transaction {
 /// pending until all markers are written.
 /// Invariant: a transactional id in a prepared state has a pending transition.
 /// Source: Kafka, TransactionCoordinator, TransactionStateManager;
-/// docs/kafka/rules.md#transactions.
+/// docs/internals/rules.md#transactions.
 class TransactionShard {
 public:
     template <class Response = std::monostate>

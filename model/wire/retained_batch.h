@@ -13,7 +13,7 @@ namespace assize::model::wire {
 
 // Batches after compaction. Base and last offset, leader epoch, producer and sequence do not
 // change, so the end of the log and its producer state stay the same.
-// Source: MemoryRecords.filterTo; docs/kafka/rules.md#compaction.
+// Source: MemoryRecords.filterTo; docs/internals/rules.md#compaction.
 
 /// Returns the batch with only these of its records, at their offsets.
 /// `delete_horizon_ms`: the time from which its tombstones, or its marker, may be deleted.

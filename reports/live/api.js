@@ -1,5 +1,5 @@
 "use strict";
-// Requests to the HTTP API (docs/control.md), and the state of the connection.
+// Requests to the HTTP API (docs/reference/http-api.md), and the state of the connection.
 
 // The latest answers, by route. A member is missing until its first answer.
 const live = {};

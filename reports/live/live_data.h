@@ -14,7 +14,7 @@
 namespace assize::reports {
 
 // This file produces the JSON data about a run that is still in progress. The formats are described
-// in docs/control.md#the-verdict-and-the-timeline.
+// in docs/reference/http-api.md#the-verdict-so-far.
 
 struct LiveEvent {
     std::uint64_t id;  // The event's id in the trace.

@@ -41,7 +41,7 @@ struct RealTarget {
     std::map<std::string, std::string> jars_sha256 = {};
     bool has_warm_jvms = false;  // True if the JVMs were copies of a warm one.
     /// The fingerprint of everything outside the plan that a run in virtual time depends on, by the
-    /// name of the input. See docs/virtual-time.md.
+    /// name of the input. See docs/guides/real-kafka.md.
     std::map<std::string, std::string> environment = {};
 };
 

@@ -35,6 +35,7 @@ Each command has its own options: assize COMMAND --help)";
 constexpr std::pair<const char*, const char*> kAbsentCommands[] = {
     {"test", "the tests are run by the wrapper: ./assize test"},
     {"package", "the packages are built by the wrapper: ./assize package"},
+    {"docs", "the manual is built by the wrapper: ./assize docs"},
     {"bench", "the benchmarks are run by the wrapper: ./assize bench"},
     {"why",
      "`why` was removed; `assize run` names the faults that an effect needs, and `assize shrink` "

@@ -8,8 +8,9 @@
 namespace assize::scenarios::real {
 
 /// Runs a plan like scenarios::run(), but with the real nodes that Plan::on names and the real
-/// clients that Plan::clients names (see docs/adr/0022, 0024 and 0025). Their settings and logs
-/// stay in RunOptions::nodes_folder. All processes are stopped before the function returns.
+/// clients that Plan::clients names (see docs/internals/adr/0022, 0024 and 0025). Their settings
+/// and logs stay in RunOptions::nodes_folder. All processes are stopped before the function
+/// returns.
 ///
 /// The result has an error if Kafka or Java is missing, if real processes do not support the plan
 /// (see rejections.h), or if the machine does not allow virtual time although it was asked for. If

@@ -15,7 +15,7 @@
 
 namespace assize::scenarios {
 
-/// The way in which the JVMs of real nodes and clients start. See docs/virtual-time.md.
+/// The way in which the JVMs of real nodes and clients start. See docs/guides/real-kafka.md.
 enum class Jvms : std::uint8_t {
     kWarm,  // Each is a copy of a JVM that has already run Kafka.
     kCold,  // Each is a new process, as in production.

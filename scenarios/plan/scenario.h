@@ -190,7 +190,7 @@ struct PhaseScenario {
     bool operator==(const PhaseScenario&) const = default;
 };
 
-/// The table [hunt], which defines how a hunt varies the scenario. See docs/scenarios.md.
+/// The table [hunt], which defines how a hunt varies the scenario. See docs/guides/scenarios.md.
 struct HuntScenario {
     /// The kinds of random faults to add, as in RandomFaults::kinds. Each run uses some of these
     /// kinds. If the list is empty, a run has only the scenario's own faults.
@@ -206,9 +206,9 @@ struct HuntScenario {
     bool operator==(const HuntScenario&) const = default;
 };
 
-/// The contents of a scenario file (see docs/scenarios.md). plan_of() combines a scenario with a
-/// seed to produce a Plan. Faults can have random targets, such as "random broker". A plan file is
-/// also read into this struct first, but it has no random parts.
+/// The contents of a scenario file (see docs/guides/scenarios.md). plan_of() combines a scenario
+/// with a seed to produce a Plan. Faults can have random targets, such as "random broker". A plan
+/// file is also read into this struct first, but it has no random parts.
 struct Scenario {
     /// The file name without its folder and extension. A plan file stores the name explicitly.
     std::string name;

@@ -5,8 +5,8 @@
 
 namespace assize::scenarios {
 
-// These functions format the responses of the HTTP API (docs/control.md) as the output of `assize
-// ctl`. They throw an exception if a JSON member is missing.
+// These functions format the responses of the HTTP API (docs/reference/http-api.md) as the output
+// of `assize ctl`. They throw an exception if a JSON member is missing.
 
 std::string cluster_text(const nlohmann::ordered_json& cluster);
 std::string fault_line(const nlohmann::ordered_json& fault);

@@ -1,6 +1,7 @@
 #pragma once
 
-// RapidCheck generators for clusters, workloads and plans (see docs/library.md).
+// RapidCheck generators for clusters, workloads and plans (see
+// docs/guides/cpp.md#tests-with-googletest-and-rapidcheck).
 
 #include <rapidcheck.h>
 

@@ -1,6 +1,7 @@
 #pragma once
 
-// Assertions about plans, for GoogleTest and RapidCheck (see docs/library.md).
+// Assertions about plans, for GoogleTest and RapidCheck (see
+// docs/guides/cpp.md#tests-with-googletest-and-rapidcheck).
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`./assize bench hunt`: the cost to find each bug of the museum (docs/hunt.md, docs/museum.md).
+"""`./assize bench hunt`: the cost to find each bug of the museum (docs/findings/museum.md).
 
 The museum is the planted bugs with a source. Each figure is measured from outside, on whole hunts.
 """
@@ -131,7 +131,7 @@ class Results:
     def __init__(self, file: Path):
         self.file = file
         lines = file.read_text().splitlines() if file.exists() else []
-        # Files of earlier versions also have hunts with guidance: see docs/adr/0019.
+        # Files of earlier versions also have hunts with guidance: see docs/internals/adr/0019.
         self.hunts = {(each["bug"], each["seed"]): each for each in map(json.loads, lines)
                       if "mode" not in each or each["mode"] == "none"}
 
@@ -187,14 +187,13 @@ def page_in(docs: Path) -> Path:
 
 def write_page(assize: Assize, results: Results, docs: Path):
     """Replaces the table of the page. A bug without hunts keeps the runs that it had there."""
-    for folder in ("museum", "pictures/museum"):
-        (docs / folder).mkdir(parents=True, exist_ok=True)
+    (docs / "museum").mkdir(parents=True, exist_ok=True)
     page, rows = page_in(docs), []
     text, _, table = (page.read_text() if page.exists() else "").partition(TABLE)
     old_rows = [line.split(" | ") for line in table.splitlines()]
     old_runs = {cells[0].strip("|` "): cells[5] for cells in old_rows if len(cells) > 5}
     for name, bug in assize.museum().items():
-        file, picture = f"museum/{name}.toml", f"pictures/museum/{name}.svg"
+        file, picture = f"museum/{name}.toml", f"museum/{name}.svg"
         guarantee = faults = links = ""
         if plan := kept_plan(assize, results, name, docs / file):
             assize.draw(plan, docs / picture)

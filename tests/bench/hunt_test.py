@@ -14,9 +14,9 @@ from pathlib import Path
 import hunt
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-DOCS = Path(__file__).resolve().parents[2] / "docs"
+DOCS = Path(__file__).resolve().parents[2] / "docs/findings"
 EASY = "truncate_to_high_watermark"
-AGAIN = "run `./assize bench hunt --only {} --page docs`"
+AGAIN = "run `./assize bench hunt --only {} --page docs/findings`"
 
 
 class WithProgram(unittest.TestCase):
@@ -40,7 +40,7 @@ class Museum(WithProgram):
             guarantee = hunt.guarantee_of((DOCS / "museum" / f"{name}.toml").read_text())
             cells = f"`{name}`", bug["meaning"], bug["source"], bug["versions"], f"`{guarantee}`"
             self.assertTrue(" | ".join(cells) in page, AGAIN.format(name))
-            self.assertTrue((DOCS / "pictures" / "museum" / f"{name}.svg").is_file(), name)
+            self.assertTrue((DOCS / "museum" / f"{name}.svg").is_file(), name)
 
     def test_a_plan_does_not_show_a_bug_that_it_does_not_need(self):
         plan = (DOCS / "museum" / f"{EASY}.toml").read_text()
@@ -66,7 +66,7 @@ class Benchmark(WithProgram):
         self.assertEqual(json.loads(self.bench(*part, "--page", self.folder).stdout), first)
         self.assertIn(f"[plan](museum/{EASY}.toml)", hunt.page_in(self.folder).read_text())
         self.assertIn("# Shrunk in", (self.folder / "museum" / f"{EASY}.toml").read_text())
-        self.assertIn("<svg", (self.folder / "pictures" / "museum" / f"{EASY}.svg").read_text())
+        self.assertIn("<svg", (self.folder / "museum" / f"{EASY}.svg").read_text())
 
     def test_a_hunt_without_a_find_counts_as_the_longest(self):
         missed = dict(seed=1, runs=None, cpu_s=1.0)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the speed of Assize itself (docs/benchmarks.md).
+"""Measures the speed of Assize itself (docs/internals/benchmarks.md).
 
 The benchmarks hunt, scale and virtual have further options: ./assize bench hunt --help
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`./assize bench scale`: the cost of long runs and large clusters (docs/performance.md).
+"""`./assize bench scale`: the cost of long runs and large clusters (docs/findings/measurements.md).
 
 Each figure is measured from outside, on whole commands, so that an earlier program can be measured
 in the same way. Times are CPU seconds unless a real client takes part.

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """`./assize bench service`: a session with PostgreSQL and one crash, in virtual and in real time.
 
-The session is the example of docs/services.md. The CPU time includes the database and the consumer.
+The session is the example of docs/guides/services.md. The CPU time includes the database
+and the consumer.
 """
 
 import argparse

@@ -1,5 +1,6 @@
 # The preset `coverage`: gcov counts the lines and branches of model/ in the program
-# (docs/coverage.md). All other folders get the flags of `gcc`, so ccache has their objects.
+# (docs/findings/measurements.md). All other folders get the flags of `gcc`, so ccache has their
+# objects.
 #
 # With more optimisation than -Og, lines that are never executed share a counter with others, or
 # vanish.

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Builds the preset `coverage`, hunts, and prints the lines and branches of model/ that the hunt
-has executed, by room (docs/coverage.md).
+has executed, by room (docs/findings/measurements.md).
 
     tests/coverage/measure.py --runs 2000 [--write] [options of `assize hunt`]
 """
@@ -12,6 +12,7 @@ import re
 import shutil
 import subprocess
 import sys
+import time
 import tomllib
 from collections import Counter, defaultdict
 from pathlib import Path
@@ -20,7 +21,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 BUILD = ROOT / "build/coverage"
 REPORT = BUILD / "report"
-PAGE = ROOT / "docs/coverage.md"
+PAGE = ROOT / "docs/findings/measurements.md"
 PAGE_MARK = "<!-- The rest is written by tests/coverage/measure.py --write. -->\n"
 
 Place = tuple[str, int]  # A path below model/, and a line from 1.
@@ -85,10 +86,20 @@ def table(header: list[str], rows: list[list]) -> str:
     return "".join("| " + " | ".join(map(str, row)) + " |\n" for row in rows)
 
 
-def tables(lines: dict[Place, dict], by_reason: dict[str, set[Place]]) -> str:
-    def share(part: int, whole: int) -> str:
-        return f"{1000 * part // whole / 10}%" if whole else "-"  # Never rounded up.
+def share(part: int, whole: int) -> str:
+    return f"{1000 * part // whole / 10}%" if whole else "-"  # Never rounded up.
 
+
+def totals(lines: dict[Place, dict], by_reason: dict[str, set[Place]]) -> str:
+    """Returns the short table for the page of measurements."""
+    n = count_by_room(lines, set().union(*by_reason.values()))["**total**"]
+    return table(["Code of the model", "Executed"],
+                 [[f"All {n['lines']:,} lines", share(n["executed"], n["lines"])],
+                  [f"The {n['reachable']:,} reachable lines", share(n["reached"], n["reachable"])],
+                  ["The branches of the reachable lines", share(n["taken"], n["branches"])]])
+
+
+def tables(lines: dict[Place, dict], by_reason: dict[str, set[Place]]) -> str:
     unreachable = set().union(*by_reason.values())
     missed = defaultdict(Counter)
     for (path, number), line in lines.items():
@@ -123,7 +134,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.split("\n\n")[0], allow_abbrev=False)
     parser.add_argument("--runs", type=int, default=2000, help="0: report the last hunt again")
     parser.add_argument("-j", type=int, default=os.cpu_count(), help="the number of processes")
-    parser.add_argument("--write", action="store_true", help="put the tables into docs/coverage.md")
+    parser.add_argument("--write", action="store_true", help="put the totals into the manual")
     arguments, options = parser.parse_known_args()
     os.chdir(ROOT)
     by_reason = read_unreachable()
@@ -138,6 +149,8 @@ def main() -> None:
     text = f"\n{result['runs']} runs from seed {result['seed']}:\n\n{tables(lines, by_reason)}"
     print(f"{text}\nEach line: {REPORT / 'index.html'}")
     if arguments.write:
+        text = (f"\nWe measured {result['runs']:,} runs from seed {result['seed']} in "
+                f"{time.strftime('%B %Y')}:\n\n{totals(lines, by_reason)}")
         PAGE.write_text(PAGE.read_text().partition(PAGE_MARK)[0] + PAGE_MARK + text)
 
 

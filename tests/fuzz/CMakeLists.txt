@@ -1,7 +1,7 @@
 # Fuzz targets: each program defines libFuzzer's LLVMFuzzerTestOneInput.
 #
 # By default they are linked with a main function that replays corpus/<name>, as a normal test. The
-# preset `fuzz` links libFuzzer instead, which searches for new inputs (docs/building.md).
+# preset `fuzz` links libFuzzer instead, which searches for new inputs (docs/internals/building.md).
 
 add_library(assize_fuzz_replay STATIC)
 assize_hold_to_house_rules(assize_fuzz_replay)

@@ -11,7 +11,7 @@ OUTSIDE = ROOT / "tests" / "package" / "outside"
 
 class Examples(unittest.TestCase):
     def assert_shows(self, language: str, file: Path):
-        page = (ROOT / "docs/embedding.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/guides/cpp.md").read_text(encoding="utf-8")
         blocks = re.findall(rf"^```{language}\n(.*?)^```$", page, re.MULTILINE | re.DOTALL)
         self.assertIn(file.read_text(encoding="utf-8"), blocks)
 
@@ -22,7 +22,7 @@ class Examples(unittest.TestCase):
         self.assert_shows("cpp", OUTSIDE / "main.cpp")
 
     def test_the_examples_of_properties_are_parts_of_what_we_build(self):
-        page = (ROOT / "docs/library.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/guides/cpp.md").read_text(encoding="utf-8")
         for language, name in (("cmake", "CMakeLists.txt"), ("cpp", "properties.cpp")):
             block = page.split(f"```{language}\n")[1].split("```")[0]
             self.assertIn(block, (OUTSIDE.parent / "properties" / name).read_text(encoding="utf-8"))

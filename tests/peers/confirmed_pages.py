@@ -1,4 +1,4 @@
-"""The pages of docs/kafka/confirmed, one for each finding that a real Kafka showed."""
+"""The pages of docs/findings/confirmed, one for each finding that a real Kafka showed."""
 
 import posixpath
 import re
@@ -6,7 +6,7 @@ from pathlib import Path
 
 from fidelity_page import is_confirmed, paragraph, result_of, table
 
-CATALOGUE = posixpath.relpath("docs/caveats.md", "docs/kafka/confirmed")
+CATALOGUE = posixpath.relpath("docs/reference/caveats.md", "docs/findings/confirmed")
 # The catalogue describes the cause, and the attempts link to files that are not kept.
 OMITTED = ("The cause in the model", "Attempts")
 CLOSING = ("The command at the top of this page also saves the complete logs, the settings of each "
@@ -20,7 +20,7 @@ def escaped(text: str) -> str:
 def mechanism(caveat: dict) -> list:
     if not caveat:
         return []
-    reference = re.sub(r"docs/kafka/([\w-]+\.md)", r"[\g<0>](../\1)", caveat["reference"])
+    reference = re.sub(r"docs/findings/([\w-]+\.md)", r"[\g<0>](../\1)", caveat["reference"])
     return [paragraph(f"{caveat['summary']}."),
             paragraph(f"- Caveat: [`{caveat['id']}`]({CATALOGUE}#{caveat['id']}), of the kind "
                       f"`{caveat['kind']}`", "  ")

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
-"""Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md, and a
-page in docs/kafka/confirmed for each finding that Kafka showed. A section of the page stays as it
-is if --out has no results for it.
+"""Measures how far the model and a real Kafka agree, and writes docs/findings/fidelity.md, and a
+page in docs/findings/confirmed for each finding that Kafka showed. A section of the page stays as
+it is if --out has no results for it.
 
     fidelity.py scenarios             draws scenarios of the library at random, and runs them on
                                       the model and on real nodes
@@ -181,7 +181,7 @@ def parse_options():
     parser.add_argument("--on", help="default: the release that the model follows")
     parser.add_argument("--program", type=Path, default=ROOT / "build/release/bin/assize")
     parser.add_argument("--out", type=Path, default=ROOT / "out/fidelity")
-    parser.add_argument("--page", type=Path, default=ROOT / "docs/kafka/fidelity.md")
+    parser.add_argument("--page", type=Path, default=ROOT / "docs/findings/fidelity.md")
     parser.add_argument("--explanations", type=Path, default=Path(__file__).with_suffix(".toml"))
     options = parser.parse_intermixed_args()
     options.program = options.program.resolve()

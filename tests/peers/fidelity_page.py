@@ -1,4 +1,4 @@
-"""The text of docs/kafka/fidelity.md, from the results that fidelity.py has kept."""
+"""The text of docs/findings/fidelity.md, from the results that fidelity.py has kept."""
 
 import json
 import re
@@ -25,8 +25,8 @@ tests/peers/fidelity.py findings
 
 These commands generate the three sections of this page. The first section compares the simulated
 nodes with real nodes, and the second compares the simulated clients with Kafka's Java clients. The
-third shows which of our findings occur on Kafka. `docs/virtual-time.md` and `docs/java-clients.md`
-explain how the real processes run.
+third shows which of our findings occur on Kafka. `docs/guides/real-kafka.md`
+explains how the real processes run.
 """
 # The number of scenarios that each comparison draws, and the seed of the draw.
 DRAWS = {"scenarios": (40, 1), "clients": (30, 2)}

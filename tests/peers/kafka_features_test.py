@@ -80,7 +80,7 @@ class KafkaFeaturesTest(unittest.TestCase):
                               if each["status"] == "violated"], [guarantee])
 
     def test_aborted_records_from_the_remote_store_are_reported_only_on_a_rebuilt_replica(self):
-        scenario = ROOT / "docs/kafka/hunts/tiered_replica_shows_aborted.toml"
+        scenario = ROOT / "docs/findings/hunts/tiered_replica_shows_aborted.toml"
         verdict = json.loads(self.assize(1, "run", scenario, "--on=kafka:4.4.0", "--json"))
         results = {each["name"]: each for each in verdict["properties"]}
         self.assertIn("was reported as aborted, but its records are read with read_committed",
@@ -93,7 +93,7 @@ class KafkaFeaturesTest(unittest.TestCase):
         self.assize(0, "run", "control.toml", "--on=kafka:4.4.0")
 
     def test_a_rollback_restarts_no_broker_that_still_follows_the_kraft_controller(self):
-        self.assize(0, "run", ROOT / "docs/kafka/hunts/shutdown_during_rollback.toml")
+        self.assize(0, "run", ROOT / "docs/findings/hunts/shutdown_during_rollback.toml")
 
     def test_the_console_share_consumer_outlives_its_leader_and_the_session_replays(self):
         output = self.assize(2, "serve", "--on", "kafka:4.4.0", "--port", "0", "--",

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The findings about KafkaJS in docs/client-libraries.md occur on two real Kafka nodes.
+"""The findings about KafkaJS in docs/findings/client-libraries.md occur on two real Kafka nodes.
 
     kafkajs_test.py
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The findings about librdkafka and kafka-python in docs/client-libraries.md occur on real nodes.
+"""Our findings about librdkafka and kafka-python occur on real nodes.
 
     python_libraries_test.py
 

@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-HUNTS = Path(__file__).resolve().parents[2] / "docs/kafka/hunts"
+HUNTS = Path(__file__).resolve().parents[2] / "docs/findings/hunts"
 # The only replica loses the records that it has not synced. Only --strict rejects that.
 SCENARIO = """
 [cluster]

@@ -3,7 +3,7 @@
 
     real_sweep.py HOSTS out/sweep-saturated/sweep.json
 
-Prints the figures of both as a table for docs/experiments/throughput.md.
+Prints the figures of both as a table for docs/findings/measurements.md.
 Follows the settings of each run's
 command that are keys of the producer, its rate, or the number of partitions. It is a measurement,
 not a test: a run sends for a second, and then waits until up to 8 000 records are acknowledged.

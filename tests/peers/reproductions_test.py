@@ -28,7 +28,7 @@ def pages_of_bugs() -> list[Path]:
     _header, _rule, first, *others = re.findall(r"^\|.*", section, re.MULTILINE)
     in_table = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
     # A link to a heading leads to an overview instead of a bug.
-    below = re.findall(r"\]\((docs/kafka/[\w-]+\.md)\)", section.rsplit("|\n", 1)[1])
+    below = re.findall(r"\]\((docs/findings/[\w-]+\.md)\)", section.rsplit("|\n", 1)[1])
     return [ROOT / link for link in in_table + below]
 
 

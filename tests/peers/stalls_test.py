@@ -9,7 +9,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-RACE = Path(__file__).resolve().parents[2] / "docs/kafka/hunts/race_commits_aborted_offsets.toml"
+RACE = Path(__file__).resolve().parents[2] / "docs/findings/hunts/race_commits_aborted_offsets.toml"
 ONE_NODE = """
 [cluster]
 brokers = 1

@@ -3,8 +3,8 @@
 
     tests/sanitizers/run.py [PART...] [--fuzz-seconds N]
 
-Each part builds the preset that it needs. By default all parts run; docs/building.md describes
-them. The reports are kept in build/sanitizers.
+Each part builds the preset that it needs. By default all parts run; docs/internals/building.md
+describes them. The reports are kept in build/sanitizers.
 """
 
 import argparse

@@ -1,7 +1,7 @@
 """Finds references in comments whose page, heading or invariant does not exist.
 
 A comment refers to a page of the repository by its path, and to a section by GitHub's anchor of its
-heading: docs/kafka/rules.md#produce. The table of invariants refers to a row by its id: R7. All
+heading: docs/internals/rules.md#produce. The table of invariants refers to a row by its id: R7. All
 must exist.
 """
 
@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-INVARIANTS = "docs/kafka/invariants.md"
+INVARIANTS = "docs/internals/invariants.md"
 
 _PAGE = re.compile(r"(?<![\w./-])([\w./-]+\.md)\b(?:#([\w-]+))?")
 _OLD_NUMBER = re.compile(r"\b(?:semantics|interface|protocol)\b[^\n]{0,12}\b\d+\.\d+")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks docs/kafka/guards.tsv against the protocols and the list of invariants.
+"""Checks docs/internals/guards.tsv against the protocols and the list of invariants.
 
 Each field that carries an epoch, a generation or a position needs a row. Kafka's fields come from
 the tables in model/wire/schema, and ZooKeeper's from the structs of its messages.
@@ -45,7 +45,7 @@ def guard_fields() -> set[tuple[str, str]]:
 
 
 def problems(rows: list[dict[str, str]], fields: set[tuple[str, str]]) -> list[str]:
-    page = text_of("docs/kafka/invariants.md")
+    page = text_of("docs/internals/invariants.md")
     known = set(re.findall(r"^\| `(\w+)` \| [A-Z]\d+ \|", page, re.M))
     listed = [(row["message"], row["field"]) for row in rows]
     found = [f"{' '.join(field)} has no row" for field in sorted(fields - set(listed))]
@@ -63,7 +63,7 @@ def problems(rows: list[dict[str, str]], fields: set[tuple[str, str]]) -> list[s
 class Guards(unittest.TestCase):
     def setUp(self):
         self.maxDiff = None
-        self.rows = rows_of("docs/kafka/guards.tsv")
+        self.rows = rows_of("docs/internals/guards.tsv")
         self.fields = guard_fields()
 
     def test_each_field_has_an_invariant_or_a_reason(self):
@@ -79,7 +79,7 @@ class Guards(unittest.TestCase):
 
     def test_the_list_of_invariants_has_those_of_the_white_box(self):
         table = text_of("checkers/invariants/invariant_table.cpp")
-        page = text_of("docs/kafka/invariants.md")
+        page = text_of("docs/internals/invariants.md")
         for name, short in re.findall(r'\{k(\w+), "([A-Z]\d+)"', table):
             row = "| `" + re.sub(r"\B(?=[A-Z])", "_", name).lower() + f"` | {short} |"
             self.assertTrue(row in page, row)

@@ -78,26 +78,26 @@ class Planted(unittest.TestCase):
                              if word else [], line)
 
     def test_a_citation_that_leads_nowhere_is_caught(self):
-        rules = {"docs/kafka/rules.md": "# Rules\n\n## Changes of the ISR\n",
-                 "docs/kafka/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
+        rules = {"docs/internals/rules.md": "# Rules\n\n## Changes of the ISR\n",
+                 "docs/internals/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
         for path, line, words in (
             ("model/a.h", "// Source: semantics.md 3.8.", "cites semantics.md, which is not"),
             ("model/a.h", "// As protocol 3.2 has it.", "cites a section by its number"),
-            ("model/a.h", "// See docs/kafka/rules.md#elections.", "has no such heading"),
-            ("docs/README.md", "[rules](kafka/rulers.md)", "cites kafka/rulers.md, which is not"),
-            ("checkers/core/a.h", "violate(\"R71\");", "names R71, which docs/kafka/invariants.md"),
+            ("model/a.h", "// See docs/internals/rules.md#elections.", "has no such heading"),
+            ("docs/README.md", "[rules](internals/rulers.md)", "cites internals/rulers.md"),
+            ("checkers/core/a.h", "violate(\"R71\");", "names R71, which docs/internals/inv"),
         ):
             text = f"{HEADER}{line}\n"
             found = findings({**rules, path: text})
             self.assertTrue(any(words in each for each in found), (line, found))
 
     def test_a_citation_that_leads_somewhere_is_clean(self):
-        pages = {"docs/kafka/rules.md": "# Rules\n\n## Changes of the ISR\n",
-                 "docs/kafka/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
+        pages = {"docs/internals/rules.md": "# Rules\n\n## Changes of the ISR\n",
+                 "docs/internals/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}
         self.assertEqual(findings({
             **pages,
-            "docs/README.md": "[rules](kafka/rules.md)\n",
-            "model/a.h": HEADER + "// docs/kafka/rules.md#changes-of-the-isr\n",
+            "docs/README.md": "[rules](internals/rules.md)\n",
+            "model/a.h": HEADER + "// docs/internals/rules.md#changes-of-the-isr\n",
             "checkers/verdict.h": HEADER + "violate(\"R7\");  // README.md\n",
         }), [])
 

@@ -81,8 +81,8 @@ const Caveat kCoordinatorLoadsUncommittedState{
                  "A new transaction coordinator acts on a record in its log before that record is "
                  "committed. The next coordinator does not have the record. A transaction "
                  "therefore stays open in a partition, or is both committed and aborted",
-             .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
-                          "docs/kafka/lost-partition-of-transaction.md",
+             .reference = "KAFKA-21349; docs/findings/lost-decision-of-transaction.md; "
+                          "docs/findings/lost-partition-of-transaction.md",
              .versions = "4.4.0",
              .affected = {{4, 4}, {4, 4}},
              .workaround = "",

@@ -94,6 +94,7 @@ const Caveat kDamagedClientMessage{
     .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant,
                                           Anomaly::kReplicaInvariant, Anomaly::kLostMetadata,
                                           Anomaly::kNoRecovery}),
-    .observe = observe_damaged_client_message};
+    .observe = observe_damaged_client_message,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -31,7 +31,7 @@ const Caveat kLeadershipReturnsInFlight{
              .summary = "Leadership moves to another broker and back while a batch is in flight to "
                         "the first leader. Without idempotence, that batch is then written after "
                         "later batches, even with retries=0",
-             .reference = "docs/kafka/order-without-retries.md; the documentation of "
+             .reference = "docs/findings/order-without-retries.md; the documentation of "
                           "max.in.flight.requests.per.connection wrongly says that disabling "
                           "retries preserves the order",
              .versions = "4.4.0",

@@ -25,7 +25,7 @@ const Caveat kLogStartMovesBack{
                  "A leader deletes records that the next leader still has. A consumer's position "
                  "is below the first leader's log start offset, and is reset to the next leader's "
                  "lower log start offset. The consumer then processes records again",
-             .reference = "auto.offset.reset; docs/kafka/rules.md",
+             .reference = "auto.offset.reset; docs/internals/rules.md",
              .versions = "",
              .workaround = "set auto.offset.reset=none, and handle the exception",
              .scenario = "log_start_moves_back"},

@@ -26,7 +26,7 @@ const Caveat kMarkerSkippedWithoutLeader{
                         "coordinator sends no marker to that partition, so the transaction stays "
                         "open there, or gets the outcome of a later transaction",
              .reference = "KAFKA-20734; KRaftMetadataCache.getPartitionLeaderEndpoint; "
-                          "docs/kafka/marker-skipped-without-leader.md",
+                          "docs/findings/marker-skipped-without-leader.md",
              .versions = "4.4.0",
              .affected = {{4, 4}, {4, 4}},
              .workaround = "find the open transaction with kafka-transactions.sh find-hanging, and "

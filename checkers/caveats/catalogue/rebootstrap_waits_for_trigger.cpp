@@ -61,7 +61,8 @@ const Caveat kRebootstrapWaitsForTrigger{
              .summary = "A client tries several stopped brokers in turn. It bootstraps again "
                         "only when all of those brokers are in their reconnect backoff at the same "
                         "time, or after metadata.recovery.rebootstrap.trigger.ms",
-             .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
+             .reference =
+                 "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/internals/rules.md",
              .versions = "4.4.0",
              .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
              .scenario = "rebootstrap_waits_for_trigger"},

@@ -43,7 +43,7 @@ const Caveat kRemovedReplicaStaysEligible{
                         "removed replica stays in the ELR. If the replica is added again, it can "
                         "be elected with an empty log. Otherwise it can block every clean election",
              .reference = "PartitionChangeBuilder.maybePopulateTargetElr; "
-                          "docs/kafka/removed-replica-stays-eligible.md; we know of no report",
+                          "docs/findings/removed-replica-stays-eligible.md; we know of no report",
              .versions = "4.3.0 and 4.4.0; 4.1.0 and 4.2.0 if the reassignment is cancelled",
              .affected = {{4, 0}, {4, 4}},  // 4.0 is the first with an ELR. We have not tried it.
              .workaround = "move a replica only while the replicas that stay are in sync, and "

@@ -18,7 +18,7 @@ const Caveat kStaleMinIsr{
              .summary = "min.insync.replicas is raised while a leader's metadata is stalled, so "
                         "the leader still commits records alone. When the leader fails, a replica "
                         "without those records is elected from the ELR",
-             .reference = "docs/kafka/stale-min-isr.md; we know of no report",
+             .reference = "docs/findings/stale-min-isr.md; we know of no report",
              .versions = "4.4.0",
              .affected = {{4, 4}, {4, 4}},
              .workaround = "raise min.insync.replicas only while all replicas are in sync and all "

@@ -34,7 +34,8 @@ struct UncommittedRecord {
 
 /// Detects two bugs in Kafka 4.4. In both bugs, a coordinator loads an uncommitted record and acts
 /// on it, but a later coordinator does not have that record.
-/// Source: docs/kafka/lost-partition-of-transaction.md, docs/kafka/lost-decision-of-transaction.md.
+/// Source: docs/findings/lost-partition-of-transaction.md,
+/// docs/findings/lost-decision-of-transaction.md.
 class ForgottenRecords {
 public:
     using Events = EventOf<model::TransactionVerified, model::TransactionMarkersSent,

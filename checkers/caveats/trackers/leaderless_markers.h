@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// Tracks the transaction markers that a coordinator skipped because the partition had no leader.
 /// A marker counts as skipped if the coordinator completes the transaction without that marker, and
 /// the coordinator's own metadata showed no leader while the marker was due.
-/// Source: docs/kafka/marker-skipped-without-leader.md.
+/// Source: docs/findings/marker-skipped-without-leader.md.
 class LeaderlessMarkers {
 public:
     using Events = EventOf<model::PartitionChanged, model::MetadataApplied,

@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 /// Collects the evidence for caveats that is visible from outside the nodes. It receives events
 /// only if RunConfig::sees_nodes is false, so all its members are empty in other runs.
-/// Source: docs/kafka/invariants.md#caveats-from-outside.
+/// Source: docs/internals/invariants.md#caveats-from-outside.
 class OutsideView {
 public:
     using Events =

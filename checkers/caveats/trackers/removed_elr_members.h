@@ -13,7 +13,7 @@ namespace assize::checkers {
 
 /// Tracks the brokers that stayed in the ELR while a reassignment removed their replicas. A broker
 /// is tracked until it leaves the ELR, or until it is a replica again and has caught up.
-/// Source: docs/kafka/removed-replica-stays-eligible.md.
+/// Source: docs/findings/removed-replica-stays-eligible.md.
 class RemovedElrMembers {
 public:
     using Events = EventOf<model::IsrChangeProposed>;

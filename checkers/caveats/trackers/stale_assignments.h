@@ -12,7 +12,7 @@
 namespace assize::checkers {
 
 /// Tracks the groups whose assignment may be out of date, although no rebalance is in progress.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class StaleAssignments {
 public:
     using Events =

@@ -18,7 +18,7 @@ namespace assize::checkers {
 /// stale leader is a broker that has been replaced as the leader, but does not know it yet. Kafka's
 /// leaders have no lease, so a stale leader may report an end offset that is below committed
 /// records.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class StaleEndOffsets {
 public:
     using Events = EventOf<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,

@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// The controller uses the new minimum when it adds a replica to the ELR. Meanwhile, the leader
 /// continues to commit records with the old minimum. The AlterPartition response does not contain
 /// the minimum.
-/// Source: docs/kafka/stale-min-isr.md.
+/// Source: docs/findings/stale-min-isr.md.
 class StaleMinIsr {
 public:
     using Events = EventOf<model::BecameLeader, model::MinIsrChanged, model::ConfigChanged,

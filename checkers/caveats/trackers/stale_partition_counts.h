@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// Tracks the hosts that got a stale Metadata response, in which the newly added partitions of a
 /// topic were missing. A broker responds from its own metadata image, even if the image is out of
 /// date.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class StalePartitionCounts {
 public:
     using Events = EventOf<model::PartitionChanged, model::MetadataApplied, model::MessageSent,

@@ -14,7 +14,7 @@
 namespace assize::checkers {
 
 /// Tracks the replicas that differ from other replicas without Kafka noticing.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class UndetectedDivergences {
 public:
     using LogEvents = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,

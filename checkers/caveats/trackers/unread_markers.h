@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// Tracks the leaders that have read their log while it contained a damaged record. After a restart
 /// or a truncation, a replica rebuilds its transaction state from its log. The replica misses all
 /// markers from the damaged record onwards, but it does see the markers that are written later.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class UnreadMarkers {
 public:
     using Events = EventOf<model::BecameLeader, model::LogLoaded, model::LogTruncated>;

@@ -12,7 +12,8 @@
 
 namespace assize::checkers {
 
-/// A fault, or another event that may make clients wait. Source: docs/kafka/invariants.md#stalls.
+/// A fault, or another event that may make clients wait. Source:
+/// docs/internals/invariants.md#stalls.
 struct Disturbance {
     using enum model::Recovery::Step;
 

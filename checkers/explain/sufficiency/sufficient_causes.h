@@ -17,7 +17,7 @@
 namespace assize::checkers {
 
 /// Checks that each fatal error of a transactional producer, and each error of poll(), has a cause
-/// that can lead to that kind of error. Source: docs/kafka/invariants.md#fatal-errors.
+/// that can lead to that kind of error. Source: docs/internals/invariants.md#fatal-errors.
 class ErrorsExplained {
 public:
     using Events =
@@ -69,7 +69,7 @@ private:
 };
 
 /// Checks that a setting that the operator has changed binds each reachable broker after a bounded
-/// time. Source: docs/kafka/invariants.md#changed-settings.
+/// time. Source: docs/internals/invariants.md#changed-settings.
 class SettingsInForce {
 public:
     using Events = EventOf<model::ConfigChanged, model::OperatorRequestEnded,

@@ -18,7 +18,7 @@ namespace {
 using Step = std::pair<std::string_view, std::string_view>;
 
 /// The allowed state changes of a classic group. In addition, any state may change to Dead.
-/// Source: docs/kafka/rules.md#classic-groups.
+/// Source: docs/internals/rules.md#classic-groups.
 constexpr auto kClassicSteps = std::to_array<Step>({
     {"Empty", "PreparingRebalance"},
     {"Stable", "PreparingRebalance"},

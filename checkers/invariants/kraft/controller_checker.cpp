@@ -18,7 +18,7 @@ namespace {
 /// Returns true if a reassignment was cancelled while only the added replicas were in sync. In that
 /// case, the first original replica becomes the only ISR member, even if it is fenced. The loss
 /// oracle treats this change as an unclean election.
-/// Source: docs/kafka/rules.md#reassignment.
+/// Source: docs/internals/rules.md#reassignment.
 bool is_unclean_revert(const PartitionChanged& before, const PartitionChanged& now) {
     using namespace broker_lists;
     const bool was_reassigning = !before.adding.empty() || !before.removing.empty();

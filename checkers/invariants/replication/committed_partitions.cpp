@@ -74,7 +74,7 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
             {at});
     };
     check(includes(now.replicas, now.isr), "an ISR among the replicas");
-    // Kafka leaves a removed replica in the ELR (docs/kafka/removed-replica-stays-eligible.md).
+    // Kafka leaves a removed replica in the ELR (docs/findings/removed-replica-stays-eligible.md).
     const PartitionChanged* old = before(now);
     const auto may_be_listed = [&](std::int32_t broker) {
         return contains(now.replicas, broker) ||

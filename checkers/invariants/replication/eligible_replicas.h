@@ -16,7 +16,7 @@ namespace assize::checkers {
 /// This class derives the set from the ISR changes and the faults. It does not use the controller's
 /// ELR, which may be wrong. A replica stops being eligible when its broker registers after an
 /// unclean shutdown.
-/// Source: docs/kafka/rules.md#loss-of-records
+/// Source: docs/internals/rules.md#loss-of-records
 class EligibleReplicas {
 public:
     using Brokers = std::set<std::int32_t>;

@@ -46,7 +46,7 @@ namespace assize::checkers {
 ///   Cases b and d allow the loss only from the offset at which the new leader is tainted.
 /// - O3: Records that the next leader is missing are lost, and no longer count as committed.
 ///
-/// Source: docs/kafka/rules.md#loss-of-records.
+/// Source: docs/internals/rules.md#loss-of-records.
 class LossOracle {
 public:
     using Events =

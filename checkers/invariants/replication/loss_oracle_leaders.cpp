@@ -13,7 +13,7 @@ namespace {
 /// Returns the offset of the log's first batch if compaction has emptied the start of the log.
 /// Otherwise, returns the log start offset. A leader with such a log knows no epochs before its
 /// first batch, so followers may keep uncommitted records below that batch.
-/// Source: docs/kafka/rules.md#compaction.
+/// Source: docs/internals/rules.md#compaction.
 std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
     const bool begins_empty = !log.gaps.empty() && log.gaps.front().begin <= log.log_start;
     return (begins_empty ? log.gaps.front().end : log.log_start).value();

@@ -22,7 +22,7 @@ namespace assize::checkers {
 /// The checker measures from the last use that the node itself has reported. After a load or a
 /// truncation, that use may be gone, so the checker measures from the first use on any node. It
 /// checks nothing once a wall clock is wrong.
-/// Source: docs/kafka/invariants.md#timeouts.
+/// Source: docs/internals/invariants.md#timeouts.
 class EarlyExpiryChecker {
 public:
     using Uses = EventOf<model::BatchAppended, model::ProducersExpired, model::OffsetCommitted,

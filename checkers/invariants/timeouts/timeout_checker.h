@@ -28,7 +28,7 @@ namespace assize::checkers {
 ///
 /// A scenario can inject delays at certain points in a node's code. Such a delay extends a timeout
 /// only if it holds up the code that checks or renews that timeout.
-/// Source: docs/kafka/invariants.md#timeouts.
+/// Source: docs/internals/invariants.md#timeouts.
 class TimeoutChecker {
 public:
     using HostEvents = EventOf<sim::ProcessStarted, sim::ProcessResumed, sim::DiskFaultFired,

@@ -20,7 +20,7 @@ namespace {
 using StateStep = std::pair<std::string_view, std::string_view>;
 
 /// The allowed state changes of a transactional id. The state PrepareEpochFence is never written.
-/// Source: docs/kafka/rules.md#transactions.
+/// Source: docs/internals/rules.md#transactions.
 constexpr auto kTransactionSteps = std::to_array<StateStep>({
     {"Empty", "Empty"},
     {"Empty", "Ongoing"},

@@ -35,7 +35,7 @@ Violation violation_of(const StaleFetch& stale);
 /// OffsetFetch must return that offset or the offset of a later commit. This applies until the
 /// offset expires or is deleted.
 /// Source: `offset_fetch_returns_last_commit` and `committed_offset_is_returned`;
-/// docs/kafka/rules.md#coordinators.
+/// docs/internals/rules.md#coordinators.
 class OffsetsSurvive final : public PropertyChecker {
 public:
     using Events = EventOfAll<OffsetsTopic::Events,

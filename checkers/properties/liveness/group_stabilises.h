@@ -22,7 +22,7 @@ namespace assize::checkers {
 ///
 /// The result is undecided if the cluster did not recover, or if the run ended without waiting for
 /// the consumers.
-/// Source: docs/kafka/rules.md#classic-groups.
+/// Source: docs/internals/rules.md#classic-groups.
 class GroupStabilises final : public PropertyChecker {
 public:
     using Events =

@@ -23,7 +23,7 @@ namespace assize::checkers {
 /// written, and read_committed consumers wait forever. It is also a violation if the coordinator
 /// does not end the transaction within transaction.timeout.ms plus the interval between its timeout
 /// checks. The guarantee is not exercised if the run has no transactions.
-/// Source: `open_transaction_is_known`; docs/kafka/rules.md#transactions.
+/// Source: `open_transaction_is_known`; docs/internals/rules.md#transactions.
 class TransactionsClose final : public PropertyChecker {
 public:
     using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;

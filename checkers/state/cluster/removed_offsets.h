@@ -14,7 +14,7 @@ namespace assize::checkers {
 /// the leader, it does not know the epochs of these offsets, so its followers may keep uncommitted
 /// records at them.
 /// Invariant: The ranges are half-open, are not empty, and neither overlap nor touch.
-/// Source: docs/caveats.md.
+/// Source: docs/reference/caveats.md.
 class RemovedOffsets {
 public:
     void add(std::int64_t begin, std::int64_t end);

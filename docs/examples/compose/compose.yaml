@@ -1,4 +1,4 @@
-# Assize in the place of a Kafka service. The guide is docs/containers.md.
+# Assize in the place of a Kafka service. The guide is docs/guides/install.md#containers.
 services:
   kafka:
     image: localhost/assize

@@ -9,7 +9,7 @@
 
 namespace assize::model::broker {
 
-/// Handles Produce: docs/kafka/rules.md#produce. With acks=0 there is
+/// Handles Produce: docs/internals/rules.md#produce. With acks=0 there is
 /// no response; an error closes the connection.
 /// Source: Kafka 4.4, KafkaApis.handleProduceRequest. Departs: null
 /// records are rejected like empty ones; Kafka fails without a

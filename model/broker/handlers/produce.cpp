@@ -80,7 +80,7 @@ std::vector<TransactionVerification::Permission> verify_with_retries(
 
 /// Ensures that the transaction of a Produce request includes the partitions to which it writes
 /// transactional batches. Sets the verification guards of the appends, or the error.
-/// Source: Kafka, ReplicaManager.handleProduceAppend; docs/kafka/rules.md#transactional-writes
+/// Source: Kafka, ReplicaManager.handleProduceAppend; docs/internals/rules.md#transactional-writes
 void join_transaction(sim::Fiber& fiber, BrokerServices& broker,
                       const wire::ProduceRequest& request, std::int16_t version,
                       std::vector<PartitionAppend>& appends) {

@@ -16,7 +16,7 @@ namespace assize::model::broker {
 /// A broker in a KRaft cluster: registers, catches up with the metadata log, loads its logs, serves
 /// requests, and shuts down.
 ///
-/// Source: BrokerServer, BrokerMetadataPublisher; docs/kafka/rules.md#broker-lifecycle.
+/// Source: BrokerServer, BrokerMetadataPublisher; docs/internals/rules.md#broker-lifecycle.
 class KraftMembership final : public ClusterMembership, public metadata::MetadataPublisher {
 public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open; `owner`

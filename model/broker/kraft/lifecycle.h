@@ -34,7 +34,7 @@ struct LifecycleOptions {
 /// The state of a broker in a KRaft cluster, from registration to shutdown: sends heartbeats to
 /// keep the registration alive, and changes its state according to the responses.
 ///
-/// Source: Kafka, BrokerLifecycleManager; docs/kafka/rules.md#broker-lifecycle.
+/// Source: Kafka, BrokerLifecycleManager; docs/internals/rules.md#broker-lifecycle.
 class Lifecycle {
 public:
     /// `applied` returns the offset up to which the broker has applied the metadata log.

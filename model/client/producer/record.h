@@ -56,7 +56,7 @@ struct SendError {
 
 /// Returns whether an attempt that failed with `error` may have written the batch. True for errors
 /// that no broker sends, such as a lost connection.
-/// Source: docs/kafka/rules.md#what-an-error-says-about-a-record.
+/// Source: docs/internals/rules.md#what-an-error-says-about-a-record.
 Fate write_status_after(wire::ErrorCode error);
 
 using SendResult = sim::Result<RecordMetadata, SendError>;

@@ -47,7 +47,7 @@ struct PartitionSequences {
 /// The producer id and epoch of an idempotent producer, and the sequence numbers of its batches.
 /// They let a leader detect duplicate and missing batches.
 /// Source: Kafka, TransactionManager and TxnPartitionMap; KIP-360;
-/// docs/kafka/rules.md#sequence-numbers-of-producers.
+/// docs/internals/rules.md#sequence-numbers-of-producers.
 class ProducerSequences {
 public:
     enum class Of : std::uint8_t { kIdempotentProducer, kTransactionalProducer };

@@ -44,7 +44,8 @@ enum class ErrorEffect : std::uint8_t {
 };
 
 /// Returns the effect of an error in the response to a transactional request.
-/// Source: Kafka, the handlers in TransactionManager; docs/kafka/rules.md#errors-of-transactions.
+/// Source: Kafka, the handlers in TransactionManager;
+/// docs/internals/rules.md#errors-of-transactions.
 ErrorEffect effect_of(wire::ApiKey request, wire::ErrorCode error);
 
 /// Returns the effect of an error with which a batch has failed for good.

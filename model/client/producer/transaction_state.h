@@ -94,7 +94,7 @@ using ProducerChange = std::variant<IdentityObtained, TransactionError>;
 /// is sent meanwhile.
 /// Invariant: an illegal call changes nothing.
 /// Source: Kafka, TransactionManager; KIP-98, KIP-360, KIP-447, KIP-890;
-/// docs/kafka/rules.md#producers-with-transactions. Departs: no two-phase commit (KIP-939).
+/// docs/internals/rules.md#producers-with-transactions. Departs: no two-phase commit (KIP-939).
 class ProducerTransactionState {
 public:
     struct Options {

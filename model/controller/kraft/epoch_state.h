@@ -79,8 +79,8 @@ struct Deadlines {
     sim::MonotonicInstant fetch;
 };
 
-// Transitions (docs/kafka/rules.md#quorum-states; QuorumState). Each returns the new state, or the
-// reason why it is not allowed.
+// Transitions (docs/internals/rules.md#quorum-states; QuorumState). Each returns the new state, or
+// the reason why it is not allowed.
 
 /// Returns the state after a start, from the stored state and the epoch of the last log record.
 EpochState initial_state(const RaftIdentity& node, const ElectionState& stored,
@@ -109,7 +109,7 @@ enum class VoteKind : std::uint8_t { kStandard, kPreVote };
 
 /// Returns true if a node grants its vote to a candidate of its own epoch, or its pre-vote to one
 /// of its own or a greater epoch.
-/// Source: canGrantVote of Kafka's states; docs/kafka/rules.md#quorum-votes.
+/// Source: canGrantVote of Kafka's states; docs/internals/rules.md#quorum-votes.
 bool can_grant_vote(const RaftIdentity& node, const EpochState& state, VoteKind kind,
                     const ReplicaKey& candidate, const LogPosition& candidate_log,
                     const LogPosition& own_log);

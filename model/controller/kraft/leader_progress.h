@@ -25,7 +25,7 @@ struct ReplicaProgress {
 /// Progress of the replicas of the metadata log, as the leader knows it from their fetches. It
 /// determines the high watermark and whether a majority is still connected.
 /// Invariant: high_watermark() never falls, and is above epoch_start() once it is known.
-/// Source: LeaderState; docs/kafka/rules.md#quorum-replication.
+/// Source: LeaderState; docs/internals/rules.md#quorum-replication.
 class LeaderProgress {
 public:
     struct Options {

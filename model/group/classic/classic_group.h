@@ -64,7 +64,7 @@ inline constexpr std::string_view kConsumerProtocolType = "consumer";
 ///
 /// Invariants: kEmpty if and only if there are no members, except before the first rebalance;
 /// the members have at least one protocol in common; the leader is a member.
-/// Source: Kafka, ClassicGroup; docs/kafka/rules.md#classic-groups.
+/// Source: Kafka, ClassicGroup; docs/internals/rules.md#classic-groups.
 class ClassicGroup {
 public:
     using Members = std::map<std::string, ClassicMember>;

@@ -30,7 +30,7 @@ namespace assize::model::group {
 ///
 /// Each call can have effects. The caller takes them before the next call, sends the replies,
 /// writes the records, and calls on_written() with the result if there is a continuation.
-/// Source: Kafka, GroupMetadataManager (classicGroup*); docs/kafka/rules.md#classic-groups.
+/// Source: Kafka, GroupMetadataManager (classicGroup*); docs/internals/rules.md#classic-groups.
 /// Departs: Kafka never answers a SyncGroup of a member that leaves, nor a waiting JoinGroup or
 /// SyncGroup if the member sends another one. Here they get kUnknownMemberId and
 /// kRebalanceInProgress.

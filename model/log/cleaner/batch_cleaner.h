@@ -95,7 +95,7 @@ struct CleaningRules {
 
 /// Decides which records of a log are retained, batch by batch: the last one of each key, and
 /// tombstones until delete.retention.ms after the first cleaning that retained them.
-/// Source: Cleaner.cleanInto, MemoryRecords.filterTo; docs/kafka/rules.md#compaction.
+/// Source: Cleaner.cleanInto, MemoryRecords.filterTo; docs/internals/rules.md#compaction.
 class BatchCleaner {
 public:
     /// Requires: `rules` outlives this object.

@@ -40,7 +40,7 @@ struct Cleanable {
     bool is_due(const LogConfig& config) const;
 };
 
-/// Source: LogCleanerManager.cleanableOffsets, LogToClean; docs/kafka/rules.md#compaction.
+/// Source: LogCleanerManager.cleanableOffsets, LogToClean; docs/internals/rules.md#compaction.
 Cleanable find_cleanable(const CleaningStats& log, const LogConfig& config, std::int64_t now_ms);
 
 /// The size of a segment, which determines whether it can be merged with its neighbours.

@@ -53,7 +53,7 @@ struct LogCleanerOptions {
 
 /// Compacts the logs of a broker with `cleanup.policy=compact`: each thread selects the dirtiest
 /// log that is due, and cleans it. Also applies retention to these logs.
-/// Source: LogCleaner, LogCleanerManager; docs/kafka/rules.md#compaction. Departs: I/O is not
+/// Source: LogCleaner, LogCleanerManager; docs/internals/rules.md#compaction. Departs: I/O is not
 /// throttled (`log.cleaner.io.max.bytes.per.second`).
 class LogCleaner {
 public:

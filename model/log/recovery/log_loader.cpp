@@ -98,7 +98,7 @@ private:
 /// A cleaned segment is first written to `.cleaned` files, which recovery deletes. It is complete
 /// once all of them are renamed to `.swap`: then the segments that it replaces are deleted, and it
 /// takes their place.
-/// Source: LogLoader.load, LocalLog.replaceSegments; docs/kafka/rules.md#compaction.
+/// Source: LogLoader.load, LocalLog.replaceSegments; docs/internals/rules.md#compaction.
 DiskResult<std::vector<std::string>> settle_swaps(sim::Fiber& fiber, LogFolder& folder) {
     auto names = folder.disk().list(fiber, folder.path());
     if (!names) return names;

@@ -95,7 +95,7 @@ public:
     SmallCluster write() && {
         bound_groups();
         choose_brokers();
-        line("# Written by assize audit. Add a [[fault]]: see docs/scenarios.md.");
+        line("# Written by assize audit. Add a [[fault]]: see docs/guides/scenarios.md.");
         line("title = \"The audited cluster\"");
         write_cluster();
         for (const AlikeTopics& group : groups_) write_topic(group);

@@ -58,7 +58,10 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
         const CellPosition first = places.front();
         named = first.impact;
         places = places.subspan(1);
-        add("The same happens after ", with_impact(first.impact), topics_in_all(result, first));
+        const auto is_same = [&](CellPosition place) {
+            return place.impact == first.impact && place.cell().concern != Concern::kRedelivery;
+        };
+        add("The same happens after ", is_same, topics_in_all(result, first));
     }
     if (named != ImpactKind::kLost)
         add("Acknowledged records are lost after ", with_impact(ImpactKind::kLost));

@@ -8,7 +8,7 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Converts an audit result to JSON. The JSON members are documented in docs/audit.md.
+/// Converts an audit result to JSON. The JSON members are documented in docs/guides/audit.md.
 struct AuditJson {
     using Json = nlohmann::ordered_json;
 

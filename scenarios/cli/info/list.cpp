@@ -85,6 +85,7 @@ constexpr std::string_view kFirstScenarios[] = {"leader_crash", "acks_one_loses"
 /// The folders of the scenario library, each with a description. The most common subjects come
 /// first.
 constexpr std::pair<const char*, const char*> kScenarioGroups[] = {
+    {"gallery", "Ordinary failures with Kafka's default timeouts, each with a fix"},
     {"replication", "Crashes, restarts and network partitions of brokers"},
     {"producer", "How acks, retries and idempotence lose, duplicate or reorder records"},
     {"groups", "Consumer groups, with their rebalances and offset commits"},

@@ -1,6 +1,6 @@
 #pragma once
 
-// Copies of Kafka's jars whose code calls Hooks.java. See docs/adr/0034.
+// Copies of Kafka's jars whose code calls Hooks.java. See docs/internals/adr/0034.
 
 #include <cstdint>
 #include <filesystem>

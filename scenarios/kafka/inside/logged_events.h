@@ -14,9 +14,9 @@ namespace assize::scenarios::real {
 /// Turns the INFO lines of a real node's log into the events that a simulated node would emit: a
 /// new role or ISR of a replica, a truncation, the fencing of a broker, a new group coordinator,
 /// and the timeout of a member or a transaction. Source: the messages of Kafka 3.6 to 4.4. See
-/// docs/confirm.md#inside-the-nodes. Departs: A number that the line does not have is -1, and such
-/// a list is empty. A truncation is reported only after a change of role, because only that line
-/// has the old log end.
+/// docs/internals/real-kafka.md#observing-the-nodes. Departs: A number that the line does not have
+/// is -1, and such a list is empty. A truncation is reported only after a change of role, because
+/// only that line has the old log end.
 class LoggedEvents {
 public:
     /// Requires: The trace outlives this object.

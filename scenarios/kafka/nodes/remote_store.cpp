@@ -70,7 +70,8 @@ std::string report_on_remote_store(const std::filesystem::path& folder,
     };
     if (count("read") == 0)
         unknowns.emplace_back(
-            "no record was read from the remote store (see docs/tiered-storage.md)");
+            "no record was read from the remote store (see "
+            "docs/guides/real-kafka.md#tiered-storage)");
     return fmt::format(
         "the remote store received {} segments, served {} reads and deleted {} segments. Its "
         "faults affected {} calls",

@@ -1,6 +1,6 @@
 #pragma once
 
-// Delays inside a node. See docs/delays.md.
+// Delays inside a node. See docs/guides/faults.md#delays-inside-a-node.
 
 #include <algorithm>
 #include <array>

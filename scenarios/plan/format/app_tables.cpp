@@ -339,7 +339,7 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
             R"(by topic, the part that identifies a record: "key", "value", "header:NAME" or )"
             R"("json:FIELD.FIELD")"),
         field<&A::deliveries, ListCodec<ExplicitCodec<DeliveryPlan>>>(
-            "delivery", "a promise of the application about its inputs and outputs"),
+            "delivery", "a guarantee of the application about its inputs and outputs"),
         field<&A::offsets, MapCodec<Offsets>>(
             "offsets", "by group and partition, the committed offsets that it finds at its start"),
         field<&A::services, ListCodec<StructCodec<ServicePlan>>>(

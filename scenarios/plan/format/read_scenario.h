@@ -14,9 +14,9 @@
 
 namespace assize::scenarios {
 
-/// Reads a scenario file (see docs/scenarios.md). `path` is used in error messages, and determines
-/// the scenario's name. A scenario that is read without errors has a valid cluster (model::check)
-/// and can be run.
+/// Reads a scenario file (see docs/guides/scenarios.md). `path` is used in error messages, and
+/// determines the scenario's name. A scenario that is read without errors has a valid cluster
+/// (model::check) and can be run.
 ///
 /// Each entry of `settings` has the form "key=value". The key is a path such as cluster.brokers or
 /// topic.0.config.min.insync.replicas. The settings in `broker_file` override [cluster.config], and

@@ -236,7 +236,7 @@ Field<Scenario> expect_field() {
     return {.name = "expect",
             .documentation =
                 "the expected results of properties, the caveats that must cause a violation, "
-                "and limits on outages and latency; all other promises must hold",
+                "and limits on outages and latency; all other guarantees must hold",
             .read = ExpectTable::read,
             .write = ExpectTable::write,
             .schema = ExpectTable::schema};
@@ -256,7 +256,7 @@ Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
         field<&P::heal, HealCodec>(
             "heal",
             "what is healed then: \"all\" (the default), an array of the nodes that are to live, "
-            "or \"random core\": just enough for the promises, drawn by the seed"),
+            "or \"random core\": just enough for the guarantees, drawn by the seed"),
         field<&P::within, DurationCodec<1'000'000>>(
             "within", "the maximum time until the cluster has recovered; default: 120s"),
         field<&P::heal_all_if_needed, FlagCodec>(

@@ -28,7 +28,7 @@ struct TestedAdvice {
 
 /// Runs the plan with each change that its verdict proposes. If no single change removes the main
 /// problem, also tries combinations. A change that helps is checked with two further seeds.
-/// Source: docs/reports.md#how-advice-is-tested.
+/// Source: docs/guides/results.md#how-advice-is-tested.
 /// Requires: `reruns` compares with the run of `plan` that has this verdict.
 TestedAdvice test_advice(const Plan& plan, const checkers::Verdict& verdict,
                          const ChangeablePlan& source, Reruns reruns);

@@ -7,8 +7,9 @@
 
 namespace assize::scenarios::monitor {
 
-// Return the response bodies of GET /api/cluster and GET /api/records (see docs/control.md). The
-// result is always valid UTF-8. Any thread may call these functions.
+// Return the response bodies of GET /api/cluster and GET /api/records (see
+// docs/reference/http-api.md). The result is always valid UTF-8. Any thread may call these
+// functions.
 
 std::string to_json(const ClusterStatus& status);
 std::string to_json(const LastRecords& last);

@@ -1,7 +1,8 @@
 #pragma once
 
 // Differential testing, which compares a run on real processes with the model's runs of the same
-// plan, for `confirm` and `hunt --compare`. See docs/hunt.md#comparing-the-model-with-kafka.
+// plan, for `confirm` and `hunt --compare`. See
+// docs/guides/real-kafka.md#comparing-the-model-with-kafka.
 
 #include <cstdint>
 #include <functional>

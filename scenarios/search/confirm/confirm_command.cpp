@@ -148,7 +148,7 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
 /// scenario does not suit real nodes. A plan of the same name then exists among the reproductions.
 std::string plan_for_caveat(std::string_view id, const CommonOptions& common) {
     const std::string scenario(checkers::find_caveat(id)->scenario);
-    const char* folder = is_installed() ? "../reproductions" : "../../docs/kafka/reproductions";
+    const char* folder = is_installed() ? "../reproductions" : "../../docs/findings/reproductions";
     const auto plan = (library_folder() / folder / (scenario + ".toml")).lexically_normal();
     std::error_code ignored;
     if (library_folder().empty() || !std::filesystem::exists(plan, ignored)) return scenario;

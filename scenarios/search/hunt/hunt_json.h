@@ -11,7 +11,8 @@ namespace assize::scenarios {
 /// The name of the result file in the folder of a hunt. `assize hunt --merge` reads this file.
 inline constexpr const char* kHuntFile = "hunt.json";
 
-/// Returns the result as one JSON object. The format is described in docs/hunt.md#huntjson.
+/// Returns the result as one JSON object. The format is described in
+/// docs/reference/files.md#the-results-of-a-hunt.
 std::string to_hunt_json(HuntResult result, const std::string& git);
 
 /// Parses the output of to_hunt_json().

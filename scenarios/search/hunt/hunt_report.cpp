@@ -199,9 +199,12 @@ private:
         if (!options_.exit_code) return;
         const bool is_lenient = *options_.exit_code == ExitCode::kHeld &&
                                 (result_.runs_with_loss > 0 || !result_.caveats.empty());
-        document_.paragraph(fmt::format(
-            "The exit code is {}{}.", static_cast<int>(*options_.exit_code),
-            is_lenient ? ", because a violation with a known cause does not fail a hunt" : ""));
+        const char* why = result_.caveats.empty()
+                              ? ", because a loss that Kafka allows does not fail a hunt"
+                              : ", because a violation with a known cause does not fail a hunt";
+        document_.paragraph(fmt::format("The exit code is {}{}.",
+                                        static_cast<int>(*options_.exit_code),
+                                        is_lenient ? why : ""));
     }
 
     // --- Failures.

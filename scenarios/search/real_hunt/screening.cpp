@@ -17,7 +17,7 @@ namespace {
 constexpr std::pair<const char*, std::int64_t> kMinOnRealNodes[] = {
     // Kafka's first batch of metadata is larger than the model's, and must fit into one segment.
     {"internal.metadata.log.segment.bytes", 4096},
-    // A known defect would hide other failures (docs/kafka/follower-overflows-index.md).
+    // A known defect would hide other failures (docs/findings/follower-overflows-index.md).
     {"log.index.size.max.bytes", 1 << 20},
 };
 

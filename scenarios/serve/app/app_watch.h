@@ -10,8 +10,9 @@
 
 namespace assize::scenarios::serve {
 
-/// Decides when the test of the application ends, by the rules in docs/applications.md. This class
-/// only reads the simulation. Its decisions are recorded as inputs, so a replay does not need it.
+/// Decides when the test of the application ends, by the rules in
+/// docs/guides/applications.md#declaring-guarantees. This class only reads the simulation. Its
+/// decisions are recorded as inputs, so a replay does not need it.
 class AppWatch {
 public:
     /// Requires: `clients` has an application. The arguments outlive this object.

@@ -1,7 +1,7 @@
 #pragma once
 
 // The runs without faults, with which the results of an application are compared. See
-// docs/services.md.
+// docs/guides/services.md.
 
 #include <string>
 #include <string_view>

@@ -18,7 +18,7 @@ class World;
 
 namespace assize::scenarios::serve {
 
-/// The response to a request of the HTTP API (docs/control.md).
+/// The response to a request of the HTTP API (docs/reference/http-api.md).
 struct SteeringResponse {
     int status;  // The HTTP status code.
     /// JSON text. If the status is not 200, it has the members "error" and "field".

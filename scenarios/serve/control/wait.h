@@ -18,9 +18,9 @@ namespace assize::scenarios::serve {
 /// simulation.
 class Wait {
 public:
-    /// Parses a request with the members "until" and "timeout" (see docs/control.md). The timeout
-    /// is in real time, and starts now.
-    /// Requires: the session of `clients` is open whenever a method of the result is called.
+    /// Parses a request with the members "until" and "timeout" (see docs/reference/http-api.md).
+    /// The timeout is in real time, and starts now. Requires: the session of `clients` is open
+    /// whenever a method of the result is called.
     static sim::Result<std::shared_ptr<Wait>, FieldError> read(
         const nlohmann::ordered_json& request, const RealClients& clients);
     explicit Wait(const RealClients& clients) : clients_(clients) {}

@@ -8,7 +8,8 @@
 
 namespace assize::scenarios::http {
 
-/// The rules that decide whether an HTTP request is allowed. See docs/control.md#security.
+/// The rules that decide whether an HTTP request is allowed. See
+/// docs/reference/http-api.md#security.
 struct Access {
     std::string token;
     std::string advertised_host;

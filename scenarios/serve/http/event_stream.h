@@ -10,8 +10,8 @@
 
 namespace assize::scenarios::http {
 
-/// The stream of server-sent events for one reader (see docs/control.md#events). The stream stores
-/// only a position in the timeline, so events do not queue up for a slow reader.
+/// The stream of server-sent events for one reader (see docs/reference/http-api.md#events). The
+/// stream stores only a position in the timeline, so events do not queue up for a slow reader.
 class EventStream {
 public:
     /// Blocks until the current position in the timeline is known. The reader receives all events

@@ -64,7 +64,8 @@ struct Route {
 /// Returns the OpenAPI 3.1 document for these routes.
 Json openapi_of(std::span<const Route> routes);
 
-/// Returns all routes (see docs/control.md). Each handler runs on the thread of its connection.
+/// Returns all routes (see docs/reference/http-api.md). Each handler runs on the thread of its
+/// connection.
 std::span<const Route> all_routes();
 
 /// Returns an error response if the request is not allowed or matches no route. Does not read the

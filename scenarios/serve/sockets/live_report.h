@@ -23,7 +23,7 @@ enum class Freshness : std::uint8_t {
 };
 
 /// Provides the verdict and the timeline of a running session, in the JSON formats of
-/// docs/control.md. Queries change neither the trace nor the final verdict.
+/// docs/reference/http-api.md. Queries change neither the trace nor the final verdict.
 /// Requires: queries run on the simulation thread, between two events of an attached run.
 class LiveReport {
 public:

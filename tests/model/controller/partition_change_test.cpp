@@ -195,7 +195,7 @@ TEST(ElrTest, an_unclean_election_leaves_no_other_replica_eligible) {
     EXPECT_EQ(story.come(1), "replicas 1,2,3 isr 1 leader 1 epochs 4/5 recovering");
 }
 
-// Source: docs/kafka/removed-replica-stays-eligible.md.
+// Source: docs/findings/removed-replica-stays-eligible.md.
 TEST(ElrTest, a_removed_replica_stays_eligible_and_blocks_the_last_known_leader) {
     EventsOfPartition story(2, true);
     story.add_broker(4);

@@ -31,7 +31,7 @@ RC_GTEST_PROP(MetadataRecordTest, any_bytes_are_read_or_rejected,
     if (decoded) (void)delta.apply(*decoded);  // It must not crash.
 }
 
-// docs/kafka/rules.md#metadata-records
+// docs/internals/rules.md#metadata-records
 TEST(MetadataRecordTest, frame_is_version_id_and_version_of_the_record) {
     const wire::Bytes bytes = encode(wire::NoOpRecord());
     EXPECT_EQ(wire::to_hex(bytes.span()), "01140000");

@@ -61,6 +61,7 @@ class Answers(unittest.TestCase):
         audit = Folder(PROGRAM).audit(str(FILES / "sound.properties"), seed=LONG_FAULTS, runs=1)
         self.assertRegex(audit.done.stdout, "^PASSED: The cluster survives 1[67] of 17 faults")
         self.assertIn("Survived: crash, rolling-restart, consumer-crash,", audit.done.stdout)
+        self.assertNotIn("happens after consumer-crash", audit.done.stdout)
         self.assertEqual(audit.cells["consumer-crash", "duplicated"]["concern"], "redelivery")
         self.assertEqual((audit.json["label"], audit.done.returncode), ("PASSED", HELD))
 
@@ -206,7 +207,8 @@ class Command(unittest.TestCase):
         self.assertNotIn("placeholder-", audit.done.stdout + audit.done.stderr)
 
     def test_the_documented_command_finds_a_loss_and_exits_with_0(self):
-        line = re.search(r"^\./assize audit (.*)", (ROOT / "docs/audit.md").read_text(), re.M)[1]
+        guide = (ROOT / "docs/guides/audit.md").read_text()
+        line = re.search(r"^\./assize audit (.*)", guide, re.M)[1]
         files = [str(ROOT / word) for word in shlex.split(line)]
         audit = Folder(PROGRAM).audit(*files, "--json", runs=1)
         self.assertEqual(audit.done.returncode, HELD)

@@ -13,7 +13,9 @@ assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_F
                         "Fidelity.*")
 assize_script_test(delays SCRIPT delays_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENTS
-                   $<TARGET_FILE:assize>)
+                   $<TARGET_FILE:assize>
+                   SLOW "Gallery.test_shows_real_runs"
+                        "Site.*")
 if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND AND MPIEXEC_EXECUTABLE)
   set(mpirun "--mpirun=${MPIEXEC_EXECUTABLE}")
 endif()
@@ -37,11 +39,8 @@ assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FIL
 assize_script_test(output SCRIPT output_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "FullDisk.test_each_other_*")
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
-                   SLOW "*.test_the_examples_*"
-                        "*.test_the_pictures_*"
-                        "*.test_the_planted_bug_*"
-                        "*.test_the_readme_shows_real_*"
-                        "*.test_the_tutorial_*")
+                   SLOW "*.test_the_guides_*"
+                        "*.test_the_readme_shows_real_*")
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_on SCRIPT run_on_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 if(TARGET assize-run)

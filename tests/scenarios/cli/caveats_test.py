@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Known causes of violations, as a user of the program meets them: docs/caveats.md.
+"""Known causes of violations, as a user of the program meets them: docs/reference/caveats.md.
 
     caveats_test.py PROGRAM
 """

@@ -125,7 +125,7 @@ class Confirm(WithStandIn):
         self.assertEqual(found["cause_in"], "client")
 
     def test_a_caveat_uses_the_plan_that_was_kept_for_real_nodes(self):
-        plans = sorted(TESTS.parent.glob("docs/kafka/reproductions/*.toml"))
+        plans = sorted(TESTS.parent.glob("docs/findings/reproductions/*.toml"))
         self.assertTrue(plans)
         for plan in plans:
             with self.subTest(plan.stem):

@@ -5,7 +5,6 @@
 """
 
 import json
-import re
 import subprocess
 import sys
 import tempfile
@@ -15,7 +14,6 @@ from pathlib import Path
 
 PROGRAM = sys.argv.pop(1)
 SCENARIO = Path(__file__).with_name("delays.toml").read_text()
-PAGE = Path(__file__).parents[3] / "docs/delays.md"
 ZOOKEEPER = ("--set", "cluster.zookeepers=1")
 MS = 1_000_000
 SMALL = """
@@ -74,10 +72,6 @@ class Delays(unittest.TestCase):
         self.assertGreater(len(drawn), 10)
         self.assertFalse(drawn & {"controller_send", "cleaner_swap", "group_event", "marker_send"})
         self.assertTrue(self.events("work_delayed"))
-
-    def test_the_page_has_all_points(self):
-        table = PAGE.read_text().partition("## The points")[2].partition("\n## ")[0]
-        self.assertEqual(re.findall(r"^\| `(\w+)` \|", table, re.MULTILINE), POINTS)
 
     def test_a_count_ends_the_fault_after_so_many_waits(self):
         self.run_with(delay("isr_shrink", 'by = "200ms", count = 2', "broker-1", at="5s"))

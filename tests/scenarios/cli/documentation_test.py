@@ -1,141 +1,149 @@
 #!/usr/bin/env python3
-"""The faults in docs/scenarios.md and the caveats in docs/caveats.md are what the program knows.
+"""The generated pages of the manual say what the program knows, and the manual stays small.
 
     documentation_test.py PROGRAM
 
-ASSIZE_REWRITE=1 writes them anew.
+ASSIZE_REWRITE=1 writes the generated pages anew.
 """
 
-import json
 import os
 import re
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "peers"))
+ROOT = Path(__file__).resolve().parents[3]
+sys.path[:0] = [str(ROOT / "tests/peers"), str(ROOT / "docs/tools")]
+import gallery
 from confirmed_pages import mechanism
+from reference import MARK, Reference, keys_of, section_of
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-PAGE = Path(__file__).resolve().parents[3] / "docs/scenarios.md"
-TABLE = re.compile(r"(?<=\| action \| what happens \| ends \|\n\|---\|---\|---\|\n)(?:\|.*\n)*")
-CAVEATS_PAGE = PAGE.parents[1] / "docs/caveats.md"
-GENERATED = "<!-- The rest is generated from: assize list caveats --json -->\n"
-SECTIONS = {"kafka-bug": "Bugs of Kafka", "open": "Open", "limit": "Limits",
-            "outside-fault-model": "Outside the fault model"}
-EVIDENCE = ["reproduced", "documented", "source", "model-only"]
-CAUSES = {None: "", "nodes": "- Cause: in the nodes\n",
-          "client": "- Cause: in the Java client, which {client_does}\n",
-          "both": "- Cause: in the nodes, and in the Java client, which {client_does}\n"}
+DOCS = ROOT / "docs"
+REWRITES = bool(os.environ.get("ASSIZE_REWRITE"))
 
 
-def assize(*arguments: str) -> dict | list:
-    done = subprocess.run([PROGRAM, *arguments], check=True, capture_output=True, text=True,
-                          encoding="utf-8")
-    return json.loads(done.stdout)
+def text_of(path: Path) -> str:
+    return path.read_text(encoding="utf-8")
 
 
-def keys_of(schema: dict) -> dict:
-    """The keys of an action's table. The short form of an action, if any, comes first."""
-    return schema.get("anyOf", [schema])[-1].get("properties", {})
+class GeneratedTest(unittest.TestCase):
+    def check_file(self, path: Path, wanted: str) -> None:
+        if REWRITES:
+            path.write_text(wanted, encoding="utf-8")
+        self.assertEqual(text_of(path).splitlines(), wanted.splitlines(), path)
+
+    def check_page(self, path: Path, generated: str) -> None:
+        head, mark, _ = text_of(path).partition(MARK)
+        self.assertTrue(mark, path)
+        self.check_file(path, head + mark + generated)
 
 
-def row(fault: dict, schema: dict) -> str:
-    keys = keys_of(schema)
-    said = "".join(f"<br>`{name}`: {key['description']}" for name, key in keys.items())
-    meaning = fault["meaning"] + (said if len(keys) > 1 else "")
-    ends = "at once" if fault["lasting"] == "at_once" else "after `for`"
-    return f"| `{fault['example']}` | {meaning} | {ends} |\n"
+class Documentation(GeneratedTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.reference = Reference(PROGRAM)
+        cls.caveats = {each["id"]: each for each in cls.reference.listed("caveats")}
 
+    def test_the_reference_is_that_of_the_program(self):
+        for name in Reference.PAGES:
+            self.check_page(DOCS / f"reference/{name}.md", self.reference.page(name))
 
-def section_of(caveat: dict) -> str:
-    is_open = caveat["kind"] == "model-gap" or caveat["evidence"] == "model-only"
-    return "open" if is_open else caveat["kind"]
+    def test_the_common_keys_are_forty_keys_of_the_schema(self):
+        page = text_of(ROOT / "docs/reference/common-keys.md")
+        paths = re.findall(r"^\| `([\w.]+)` \|", page, re.MULTILINE)
+        self.assertEqual(len(set(paths)), 40)
+        for path in paths:
+            keys = self.reference.schema
+            for name in path.split("."):
+                self.assertIn(name, keys, path)
+                keys = keys_of(keys[name])
 
-
-def entry(caveat: dict, paths: dict) -> str:
-    path = paths[caveat["scenario"]].relative_to(PAGE.parents[1])
-    reference = re.sub(r"docs/([\w/-]+\.md)", r"[\1](\1)", caveat["reference"])
-    page = f"kafka/confirmed/{caveat['id']}.md"
-    real_runs = f"- On real nodes: [{page}]({page})\n" if (PAGE.parent / page).exists() else ""
-    text = (f"\n### {caveat['id']}\n\n{caveat['summary']}.\n\n"
-            f"- Evidence: `{caveat['evidence']}`. {reference}\n"
-            f"{CAUSES[caveat.get('cause_in')].format_map(caveat)}{real_runs}"
-            f"- Versions: {caveat['versions'] or 'not known'}\n"
-            f"- Workaround: {caveat['workaround']}\n"
-            f"- Example: [`{caveat['scenario']}`](../{path})\n")
-    return re.sub(r"(?<![\w`])__\w+", r"`\g<0>`", text)  # Markdown reads __ as emphasis.
-
-
-def catalogue(caveats: list) -> str:
-    paths = {path.stem: path for path in (PAGE.parents[1] / "scenarios/library").rglob("*.toml")}
-    counts = (f"\n## The catalogue in numbers\n\n| | {' | '.join(EVIDENCE)} |\n"
-              f"|---|{'---|' * len(EVIDENCE)}\n")
-    entries = ""
-    for section, title in SECTIONS.items():
-        chosen = [each for each in caveats if section_of(each) == section]
-        if not chosen:
-            continue
-        chosen.sort(key=lambda each: EVIDENCE.index(each["evidence"]))
-        cells = [str(sum(each["evidence"] == one for each in chosen)) for one in EVIDENCE]
-        counts += f"| [{title}](#{title.lower().replace(' ', '-')}) | {' | '.join(cells)} |\n"
-        entries += f"\n## {title}\n" + "".join(entry(each, paths) for each in chosen)
-    return counts + entries
-
-
-class Documentation(unittest.TestCase):
-    def test_has_all_faults_with_their_keys(self):
-        schema = assize("list", "schema")["properties"]["fault"]["items"]["properties"]
-        table = "".join(row(fault, schema[fault["name"]])
-                        for fault in assize("list", "faults", "--json")["faults"])
-        page = PAGE.read_text(encoding="utf-8")
-        self.assertIsNotNone(TABLE.search(page))
-        if os.environ.get("ASSIZE_REWRITE"):
-            PAGE.write_text(TABLE.sub(lambda _: table, page), encoding="utf-8")
-            return
-        self.assertEqual(table, TABLE.search(page)[0])
-
-    def test_has_all_caveats(self):
-        head, mark, rest = CAVEATS_PAGE.read_text(encoding="utf-8").partition(GENERATED)
-        self.assertTrue(mark)
-        caveats = assize("list", "caveats", "--json")
-        if os.environ.get("ASSIZE_REWRITE"):
-            CAVEATS_PAGE.write_text(head + mark + catalogue(caveats), encoding="utf-8")
-            return
-        self.assertEqual(catalogue(caveats).splitlines(), rest.splitlines())
+    def test_the_pages_for_users_are_few_and_short(self):
+        pages = [*DOCS.glob("*.md"), *DOCS.glob("guides/*.md"), *DOCS.glob("reference/*.md")]
+        written = [text for text in map(text_of, pages) if MARK not in text]
+        self.assertLessEqual(len(written), 22, "extend a guide instead of adding a page")
+        self.assertLessEqual(sum(len(text.split()) for text in written), 55_000)
 
     def test_the_pages_of_real_runs_describe_their_caveats_as_the_catalogue_does(self):
         description = re.compile(r"(?<=\n```\n\n).*?(?=\n## Result\n)", re.DOTALL)
-        for caveat in assize("list", "caveats", "--json"):
-            file = PAGE.parent / f"kafka/confirmed/{caveat['id']}.md"
-            if not file.exists():
-                continue
-            wanted, page = "\n".join(mechanism(caveat)), file.read_text(encoding="utf-8")
-            if os.environ.get("ASSIZE_REWRITE"):
-                file.write_text(description.sub(lambda _: wanted, page, 1), encoding="utf-8")
-            else:
-                self.assertEqual(description.search(page)[0], wanted)
+        for name, caveat in self.caveats.items():
+            file = DOCS / f"findings/confirmed/{name}.md"
+            if file.exists():
+                before, after = description.split(text_of(file), 1)
+                self.check_file(file, before + "\n".join(mechanism(caveat)) + after)
 
     def test_each_bug_of_kafka_was_shown_with_real_nodes_and_the_java_clients(self):
-        for caveat in assize("list", "caveats", "--json"):
+        for name, caveat in self.caveats.items():
             if section_of(caveat) != "kafka-bug":
                 continue
-            with self.subTest(caveat["id"]):
+            with self.subTest(name):
                 self.assertEqual(caveat["evidence"], "reproduced")
-                page = (PAGE.parent / f"kafka/confirmed/{caveat['id']}.md").read_text("utf-8")
+                page = text_of(DOCS / f"findings/confirmed/{name}.md")
                 self.assertIn("--clients java:", page)
                 self.assertRegex(page, r"shows\sthe\sanomaly\swith\sseed\s\d")
 
     def test_the_readme_names_only_reproduced_bugs_that_the_findings_describe(self):
-        caveats = {each["id"]: each for each in assize("list", "caveats", "--json")}
-        readme = (PAGE.parents[1] / "README.md").read_text(encoding="utf-8")
-        findings = (PAGE.parents[1] / "docs/kafka/README.md").read_text(encoding="utf-8")
-        named = {name for name in caveats if f"`{name}`" in readme}
+        readme, findings = text_of(ROOT / "README.md"), text_of(ROOT / "docs/findings/README.md")
+        named = {name for name in self.caveats if f"`{name}`" in readme}
         self.assertEqual(named, set(re.findall(r"^\| \[`(.*?)`", findings, re.MULTILINE)))
-        self.assertEqual({caveats[name]["evidence"] for name in named}, {"reproduced"})
+        self.assertEqual({self.caveats[name]["evidence"] for name in named}, {"reproduced"})
         for name in re.findall(r"caveats\.md#([\w-]+)", findings):
-            self.assertEqual(caveats[name]["kind"], "kafka-bug", name)
+            self.assertEqual(self.caveats[name]["kind"], "kafka-bug", name)
+
+
+class Gallery(GeneratedTest):
+    def test_has_each_scenario_of_its_folder_and_only_default_timeouts(self):
+        files = list(gallery.LIBRARY.iterdir())
+        self.assertCountEqual([each.stem for each in files],
+                              [name for section in gallery.SECTIONS for name in section.scenarios])
+        for file in files:
+            self.assertNotRegex(text_of(file), r'(?m)^timeouts|(timeout|interval)[\w.]*\.ms" =')
+
+    def test_shows_real_runs(self):
+        text, pictures = gallery.generate(PROGRAM)
+        self.check_page(ROOT / "docs/gallery.md", text)
+        for name, picture in pictures.items():
+            self.check_file(DOCS / "pictures/gallery" / name, picture)
+        self.assertCountEqual(os.listdir(DOCS / "pictures/gallery"), pictures)
+
+
+class Site(unittest.TestCase):
+    """MkDocs is installed for Debian's Python."""
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def build(self, root: Path) -> subprocess.CompletedProcess:
+        return subprocess.run(["/usr/bin/python3", "-B", root / "docs/tools/build_site.py",
+                               self.folder / "site"], capture_output=True, text=True, check=False)
+
+    def errors_with(self, text: str, page="README.md") -> str:
+        """Builds a manual that has only its first page, and `text` in the named page."""
+        root = self.folder / "clone"
+        for name in "docs/tools/build_site.py", "docs/tools/site.css", "tests/tidy/citations.py":
+            (root / name).parent.mkdir(parents=True, exist_ok=True)
+            (root / name).write_text(text_of(ROOT / name), encoding="utf-8")
+        settings = text_of(DOCS / "tools/mkdocs.yml").partition("  - Gallery")[0]
+        (root / "docs/tools/mkdocs.yml").write_text(settings, encoding="utf-8")
+        (root / "docs/README.md").touch()
+        (root / "docs" / page).write_text(f"# A title\n\n{text}\n", encoding="utf-8")
+        done = self.build(root)
+        return done.stderr if done.returncode else ""
+
+    def test_has_no_broken_link_and_loads_nothing_from_other_hosts(self):
+        done = self.build(ROOT)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("min.insync.replicas", text_of(self.folder / "site/search/search_index.json"))
+
+    def test_mistakes_fail_the_build(self):
+        self.assertEqual(self.errors_with("[a](#a-title) [b](tools) [c](https://example.org)"), "")
+        self.assertIn("gone.toml does not exist", self.errors_with("[a](gone.toml)"))
+        self.assertIn("#other names no heading", self.errors_with("[a](#other)"))
+        self.assertIn("another host", self.errors_with("![a](https://example.org/a.png)"))
+        self.assertIn("add this page", self.errors_with("", page=Path("new").with_suffix(".md")))
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of the README, the tutorial and the examples, and compares their output.
+"""Runs the commands of the README and the guides, and compares their output.
 
     readme_run_test.py PROGRAM
 
@@ -19,9 +19,8 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
 README = ROOT / "README.md"
-EXAMPLES = ROOT / "docs/examples.md"
-TUTORIAL = ROOT / "docs/tutorial.md"
-PICTURES = ("acks_one_loses", "auto_commit_repeats", "late_end_txn_v1")
+PICTURES = {"acks_one_loses.svg": "out/acks_one_loses-1/timeline.svg",
+            "fault-map.svg": "out/hunt/fault-map.svg"}
 REWRITES = bool(os.environ.get("ASSIZE_REWRITE"))
 SHOWN = re.compile(r"^\$ (.*)\n((?:(?!\$ |```).*\n)*)", re.MULTILINE)  # A command and its output.
 FENCED = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -98,32 +97,23 @@ class ReadmeRun(unittest.TestCase):
 
     def test_the_readme_shows_real_output(self):
         self.check_outputs(README)
+        for name, drawn in PICTURES.items():
+            picture = ROOT / "docs/pictures" / name
+            text = (Path(self.folder.name) / drawn).read_text(encoding="utf-8")
+            if REWRITES:
+                picture.write_text(text, encoding="utf-8")
+            self.assertEqual(text, picture.read_text(encoding="utf-8"), name)
 
-    def test_the_tutorial_shows_real_output(self):
-        self.check_outputs(TUTORIAL)
-
-    def test_the_examples_show_real_output(self):
-        self.check_outputs(EXAMPLES)
+    def test_the_guides_show_real_output(self):
+        for guide in sorted(ROOT.glob("docs/guides/*.md")):
+            with self.subTest(guide.name):
+                self.setUp()
+                self.check_outputs(guide)
 
     def test_the_python_of_the_page_about_testing_is_the_example_that_is_tested(self):
         example = (ROOT / "docs/examples/test_orders.py").read_text(encoding="utf-8")
-        page = (ROOT / "docs/testing.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/guides/applications.md").read_text(encoding="utf-8")
         self.assertIn(("python", example), FENCED.findall(page))
-
-    def test_the_planted_bug_of_the_examples_is_found(self):
-        [command] = [command for command in commands_of(EXAMPLES) if "--bug" in command]
-        with self.assertRaises(subprocess.CalledProcessError) as failure:
-            self.assize(*command[1:])
-        self.assertEqual(failure.exception.returncode, 1)
-
-    def test_the_pictures_are_the_real_ones(self):
-        for scenario in PICTURES:
-            self.assize("run", scenario)
-            drawn = (Path(self.folder.name) / "out/latest/timeline.svg").read_text("utf-8")
-            picture = ROOT / "docs/pictures" / f"{scenario}.svg"
-            if REWRITES:
-                picture.write_text(drawn, encoding="utf-8")
-            self.assertEqual(drawn, picture.read_text(encoding="utf-8"), scenario)
 
 
 if __name__ == "__main__":

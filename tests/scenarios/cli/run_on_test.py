@@ -98,7 +98,7 @@ class PlanForKafka(InFolder):
         self.assertNotIn("target", self.verdict())
 
     def test_a_shrunk_plan_without_records_shows_whether_the_cluster_recovers(self):
-        plan = Path(__file__).resolve().parents[3] / "docs/kafka/hunts/stray_log_on_3.6.2.toml"
+        plan = Path(__file__).resolve().parents[3] / "docs/findings/hunts/stray_log_on_3.6.2.toml"
         self.assertIn("but it was held", self.assize(f"run {plan} --on model", VIOLATED))
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that the program of the first verdict does the same as the whole one (docs/adr/0020).
+"""The program of the first verdict does the same as the whole one (docs/internals/adr/0020).
 
     run_program_test.py ASSIZE ASSIZE_RUN
 """

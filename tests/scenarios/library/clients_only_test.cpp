@@ -43,8 +43,8 @@ Comparison compare(const Scenario& scenario) {
     return found;
 }
 
-/// The lessons with violations, and others near them. See docs/kafka/invariants.md for those that
-/// only nodes show.
+/// The lessons with violations, and others near them. See docs/internals/invariants.md for those
+/// that only nodes show.
 constexpr const char* kCompared[]{
     "acks_one_loses",
     "acks_zero_loses",

@@ -110,6 +110,29 @@ class Causes(ExplanationTest):
         self.assertNotRegex(said, "slows|slowdown|all unsynced writes")
         self.assertEqual(self.advised(), {"request.timeout.ms"})
 
+    def test_records_that_the_application_sends_again_are_duplicates(self):
+        said = self.explain("application_resends", NO_RERUNS)
+        self.assertIn("DUPLICATED: 2 of 2 records that the application sent again", said)
+
+    def test_a_key_that_moves_to_a_new_partition_is_reordered_only_for_a_late_reader(self):
+        self.assertIn("REORDERED", self.explain("key_changes_partition", NO_RERUNS))
+        said = self.explain("key_changes_partition", NO_RERUNS, "--set=consumer.0.joins=0s",
+                            "--set=consumer.0.config.metadata.max.age.ms=1000")
+        self.assertIn("PASSED", said)
+
+    def test_an_idle_second_member_is_no_fix_for_duplicates(self):
+        self.explain("crash_between_commits")
+        self.assertIn("auto.commit.interval.ms", self.advised())
+        self.assertNotIn("members", self.advised())
+
+    def test_consumers_get_a_shorter_timeout_too_if_their_leader_is_silent(self):
+        self.assertIn("request.timeout.ms=10000 on producer-1 and consumer-1",
+                      self.explain("leader_freezes"))
+
+    def test_a_fix_without_a_new_problem_comes_first(self):
+        self.explain("end_txn_arrives_late")
+        self.assertEqual(self.verdict["advice"][0]["key"], "transaction.version")
+
     def test_a_missing_topic_is_the_cause_and_its_creation_is_not(self):
         said = self.explain("topic_comes_late")
         self.assertIn("Topic t did not exist.", said)

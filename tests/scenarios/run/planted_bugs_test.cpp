@@ -1,6 +1,6 @@
 // A model that is wrong on purpose is caught by the property that is about what it does wrong, and
 // the same plans without the fault keep every promise. Real bugs have kept plans instead
-// (docs/museum.md), and are here only if a scenario of the library shows them.
+// (docs/findings/museum.md), and are here only if a scenario of the library shows them.
 //
 // With $ASSIZE_SEEDS=30 it tries so many seeds, and prints those that catch each planted bug.
 
@@ -212,7 +212,7 @@ TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation_if_it_is_invented) 
     const PlantedBug bug = GetParam().bug;
     const std::string row = fmt::format("| `{}` | {} | `{}` |\n", to_string(bug), describe(bug),
                                         to_string(GetParam().property));
-    std::ifstream file(source_path("docs/planted-bugs.md"));
+    std::ifstream file(source_path("docs/internals/planted-bugs.md"));
     const std::string table(std::istreambuf_iterator<char>(file), {});
     EXPECT_EQ(table.find(row) != std::string::npos, source_of(bug).empty()) << row;
 }

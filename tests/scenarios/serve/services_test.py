@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Applications with services, commands and results (docs/services.md), with Debian's packages."""
+"""Applications with services, commands and results (docs/guides/services.md)."""
 
 import json
 import os

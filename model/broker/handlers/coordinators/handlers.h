@@ -30,7 +30,7 @@ namespace assize::model::broker {
 /// Source: Kafka 4.4, KafkaApis.handleFindCoordinatorRequest. Departs: there are no share groups.
 HandlerOf<wire::FindCoordinatorRequest> on_find_coordinator;
 
-// Requests of group members: docs/kafka/rules.md#classic-groups. An empty group id results in
+// Requests of group members: docs/internals/rules.md#classic-groups. An empty group id results in
 // INVALID_GROUP_ID.
 // Source: Kafka 4.4, KafkaApis and GroupCoordinatorService.
 
@@ -40,13 +40,13 @@ HandlerOf<wire::JoinGroupRequest> on_join_group;
 HandlerOf<wire::SyncGroupRequest> on_sync_group;
 HandlerOf<wire::HeartbeatRequest> on_heartbeat;
 HandlerOf<wire::LeaveGroupRequest> on_leave_group;
-/// The only request of members of the new protocol: docs/kafka/rules.md#groups-of-the-new-protocol.
+/// The only request of members of the new protocol:
+/// docs/internals/rules.md#groups-of-the-new-protocol.
 HandlerOf<wire::ConsumerGroupHeartbeatRequest> on_consumer_group_heartbeat;
 
-// Committed offsets of groups: docs/kafka/rules.md#committed-offsets, and in transactions:
-// docs/kafka/rules.md#offsets-in-transactions. Each broker handles missing partitions itself; the
-// group's coordinator handles the others.
-// Source: Kafka 4.4, KafkaApis.
+// Committed offsets of groups: docs/internals/rules.md#committed-offsets, and in transactions:
+// docs/internals/rules.md#offsets-in-transactions. Each broker handles missing partitions itself;
+// the group's coordinator handles the others. Source: Kafka 4.4, KafkaApis.
 
 HandlerOf<wire::OffsetCommitRequest> on_offset_commit;
 HandlerOf<wire::TxnOffsetCommitRequest> on_txn_offset_commit;
@@ -81,7 +81,7 @@ HandlerOf<wire::DescribeTransactionsRequest> on_describe_transactions;
 HandlerOf<wire::ListTransactionsRequest> on_list_transactions;
 
 /// Ends transactions in partitions that this broker leads. Source: Kafka,
-/// KafkaApis.handleWriteTxnMarkersRequest; docs/kafka/rules.md#transaction-markers
+/// KafkaApis.handleWriteTxnMarkersRequest; docs/internals/rules.md#transaction-markers
 HandlerOf<wire::WriteTxnMarkersRequest> on_write_txn_markers;
 
 }  // namespace assize::model::broker

@@ -26,7 +26,7 @@ enum class NextAttempt : std::uint8_t {
 /// The membership of a consumer in a classic group, and its changes by the coordinator's
 /// responses. Errors for an older generation do not reset it: `sent` is the identity in the
 /// request.
-/// Source: Kafka, AbstractCoordinator; docs/kafka/rules.md#classic-groups.
+/// Source: Kafka, AbstractCoordinator; docs/internals/rules.md#classic-groups.
 class ClassicMemberMachine {
 public:
     JoinState state() const { return state_; }

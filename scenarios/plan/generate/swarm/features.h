@@ -101,8 +101,8 @@ void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario)
 /// Draws mild faults that last until healing: lost messages, slow fetches or syncs, and restarts of
 /// clients.
 void draw_lasting_faults(Draws draws, Scenario& scenario);
-/// Draws the incidents of docs/operations.md: names, ids, the orchestrator, resets and poison
-/// records.
+/// Draws the incidents of docs/guides/faults.md#faults-of-the-deployment: names, ids, the
+/// orchestrator, resets and poison records.
 void draw_operations(const Features& features, Draws draws, Scenario& scenario);
 /// Draws the features that only real Kafka has.
 void draw_kafka_features(const Features& features, Draws draws, Scenario& scenario);

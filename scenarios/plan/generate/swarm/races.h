@@ -2,7 +2,7 @@
 
 // A race is a pair of an asynchronous step and a change of something that the step depends on. The
 // swarm draws races from these tables, and the hunt counts the races that its runs have reached.
-// See docs/hunt.md#races.
+// See docs/internals/swarm.md#races.
 
 #include <cstdint>
 #include <map>

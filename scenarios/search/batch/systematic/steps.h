@@ -1,7 +1,7 @@
 #pragma once
 
 // The steps of a run are the places at which a systematic hunt injects faults. See
-// docs/hunt.md#one-fault-at-every-step.
+// docs/guides/hunt.md#one-fault-at-every-step.
 
 #include <compare>
 #include <cstdint>

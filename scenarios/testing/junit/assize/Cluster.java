@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client of the HTTP API of {@code assize serve}: docs/control.md. Threads may share it.
+ * A client of the HTTP API of {@code assize serve}: docs/reference/http-api.md. Threads may share it.
  *
  * <p>Durations are texts such as "500ms", and targets those of scenarios: "leader(orders-0)".
  * Each method throws IllegalStateException with the API's sentence if its request fails.

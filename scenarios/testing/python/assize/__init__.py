@@ -1,4 +1,4 @@
-"""Starts and steers a simulated Kafka cluster: docs/testing.md."""
+"""Starts and steers a simulated Kafka cluster: docs/guides/applications.md."""
 
 from .cluster import AssizeError, Cluster, Run
 from .server import Server

@@ -1,4 +1,4 @@
-"""A client of the HTTP API of `assize serve`: docs/control.md."""
+"""A client of the HTTP API of `assize serve`: docs/reference/http-api.md."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The fixture `kafka`: docs/testing.md."""
+"""The fixture `kafka`: docs/guides/applications.md."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-// Errors of a node in responses: docs/kafka/rules.md#quorum-replication.
+// Errors of a node in responses: docs/internals/rules.md#quorum-replication.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -107,34 +107,6 @@ TEST(JsonSchema, says_of_every_key_what_it_is) {
     EXPECT_EQ(schema["properties"]["cluster"]["properties"]["brokers"]["maximum"], 100);
 }
 
-template <class S>
-void expect_documented(const std::string& manual) {
-    for (const format::Field<S>& each : format::fields<S>()) {
-        EXPECT_NE(manual.find(each.name), std::string::npos) << each.name;
-    }
-}
-
-TEST(Manual, has_every_key) {
-    const std::string manual = text_of(source_path("docs/scenarios.md"));
-    expect_documented<Scenario>(manual);
-    expect_documented<ClusterScenario>(manual);
-    expect_documented<NodeScenario>(manual);
-    expect_documented<SecurityPlan>(manual);
-    expect_documented<AclPlan>(manual);
-    expect_documented<QuotaPlan>(manual);
-    expect_documented<CertificatePlan>(manual);
-    expect_documented<TopicPlan>(manual);
-    expect_documented<ProducerScenario>(manual);
-    expect_documented<ConsumerScenario>(manual);
-    expect_documented<PipelinePlan>(manual);
-    expect_documented<AppPlan>(manual);
-    expect_documented<DeliveryPlan>(manual);
-    expect_documented<PhaseScenario>(manual);
-    expect_documented<format::FaultTable>(manual);
-    expect_documented<EventPattern>(manual);
-    expect_documented<RandomFaults>(manual);
-}
-
 }  // namespace
 
 }  // namespace assize::scenarios

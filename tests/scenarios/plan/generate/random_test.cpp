@@ -1,5 +1,6 @@
 // Random faults of every kind raise no false alarm: in the unmodified model each promise holds, and
-// an undecided run has a reason. docs/random_runs.md has the commands.
+// an undecided run has a reason. docs/internals/swarm.md#scenarios-with-random-faults has the
+// commands.
 //
 // $ASSIZE_SEEDS: the number of seeds for each scenario of scenarios/library/random.
 // $ASSIZE_SEED: the first one.

@@ -1,4 +1,4 @@
-"""The incidents of docs/operations.md have their effect, name their cause, and end with their fix.
+"""The incidents of docs/guides/faults.md have their effect and cause, and end with their fix.
 
 Usage: operations_test.py ASSIZE
 """

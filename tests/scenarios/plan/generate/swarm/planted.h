@@ -10,7 +10,7 @@
 
 namespace assize::scenarios {
 
-/// The ten historical bugs of docs/planted-bugs.md.
+/// The ten historical bugs of docs/internals/planted-bugs.md.
 inline constexpr std::array kHistoricalBugs{model::PlantedBug::kTruncateToHighWatermark,
                                             model::PlantedBug::kEpochEndWithoutEpoch,
                                             model::PlantedBug::kFetchNotFenced,

@@ -399,7 +399,7 @@ TEST_P(HistoricalBug, is_found_by_the_swarm) {
 
 TEST_P(HistoricalBug, has_its_cause_in_each_witness_of_its_plan_in_the_museum) {
     const std::string path =
-        fmt::format("{}/{}.toml", source_path("docs/museum"), to_string(GetParam()));
+        fmt::format("{}/{}.toml", source_path("docs/findings/museum"), to_string(GetParam()));
     const auto text = os::read_whole_file(path);
     ASSERT_TRUE(text) << text.error();
     auto plan = read_plan(*text, path);

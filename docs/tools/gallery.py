@@ -12,7 +12,7 @@ import textwrap
 from dataclasses import dataclass
 from pathlib import Path
 
-from reference import ROOT, escaped, sentence, table
+from reference import ROOT, escaped
 
 LIBRARY = ROOT / "scenarios/library/gallery"
 # The effects of tested advice in verdict.json.
@@ -55,8 +55,9 @@ SECTIONS = (
              "open_transaction_blocks_readers": "read_outage_ms"}))
 
 
-def paragraph(text: str) -> str:
-    return f"\n{textwrap.fill(text, 100, break_long_words=False, break_on_hyphens=False)}\n"
+def paragraph(text: str, indent="") -> str:
+    return "\n" + textwrap.fill(text, 100, subsequent_indent=indent, break_long_words=False,
+                                break_on_hyphens=False) + "\n"
 
 
 def result_of(fix: dict, main: str) -> str:
@@ -88,12 +89,13 @@ def entry(verdict: dict, effect: str) -> str:
     source = (LIBRARY / f"{name}.toml").read_text(encoding="utf-8")
     comment = " ".join(line[2:] for line in source.splitlines() if line.startswith("# "))
     fixed = shlex.join(word for each in fixes[0]["set"] for word in ("--set", each))
+    picture = f"pictures/gallery/{name}.svg"
+    items = (paragraph(f"- **Fix:** {' and '.join(f'`{each}`' for each in fix['set'])}. "
+                       f"{result_of(fix, effect)} Cost: {escaped('; '.join(fix['costs']))}.", "  ")
+             for fix in fixes)
     return (f"\n### {verdict['title']}\n" + paragraph(escaped(comment)) +
-            f"\n![The timeline of this run](pictures/gallery/{name}.svg)\n" +
-            table(["Tested fix", "Result", "Cost"],
-                  [[" and ".join(f"`{each}`" for each in fix["set"]), result_of(fix, effect),
-                    " ".join(map(sentence, fix["costs"]))] for fix in fixes]) +
-            f"\nRun [the scenario](../scenarios/library/gallery/{name}.toml), and then its fix:\n"
+            f"\n[![The timeline of this run]({picture})]({picture})\n" + "".join(items) +
+            f"\nRun [the scenario](../scenarios/library/gallery/{name}.toml), and then its first fix:\n"
             f"\n```text\n./assize run {name}\n./assize run {name} {fixed}\n```\n")
 
 

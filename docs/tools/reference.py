@@ -23,6 +23,7 @@ CAUSES = {None: "", "nodes": "- Cause: in the nodes\n",
           "both": "- Cause: in the nodes, and in the Java client, which {client_does}\n"}
 TYPES = {"integer": "number", "string": "text", "object": "table"}
 ENDS = {"at_once": "It takes effect at once, and has no key `for`."}
+MAX_VALUES = 40  # Longer lists, such as that of Kafka's requests, would hide the other keys.
 DURATION_UNITS = "(ns|us|ms|s|m|h|d)"
 
 
@@ -59,6 +60,8 @@ def values_of(schema: dict) -> list[str]:
     """Returns the values that a key accepts, or else their types."""
     if "anyOf" in schema:
         return list(dict.fromkeys(value for each in schema["anyOf"] for value in values_of(each)))
+    if len(schema.get("enum", ())) > MAX_VALUES:
+        return ["name"]
     if "enum" in schema or "const" in schema:
         return [f"`{json.dumps(each)}`" for each in schema.get("enum", [schema.get("const")])]
     if DURATION_UNITS in schema.get("pattern", ""):

@@ -244,6 +244,15 @@ void max_in_flight(Situation& run) {
     }
 }
 
+/// Idempotence keeps the order without the cost of a single request in flight.
+void idempotence_for_order(Situation& run) {
+    for (const ProducerSetup& producer : run.setup.producers) {
+        if (!producer.enable_idempotence && producer.acks == -1 && producer.max_in_flight > 1 &&
+            producer.max_in_flight <= 5 && !producer.is_real)
+            run.propose(producer.name, "false", "true");
+    }
+}
+
 constexpr auto kProcessingRows = std::to_array<AdviceRow>({
     // --- Torn transactions, and records from aborted transactions.
     {Impact::kTorn, Property::kReadCommitted, "isolation.level", isolation_level},
@@ -269,6 +278,7 @@ constexpr auto kProcessingRows = std::to_array<AdviceRow>({
     {Impact::kRepeated, Property::kAtMostOnce, "producer.id.expiration.ms", producer_id_expiration},
 
     // --- Reordered.
+    {Impact::kReordered, Property::kOrderProducer, "enable.idempotence", idempotence_for_order},
     {Impact::kReordered, Property::kOrderProducer, "max.in.flight.requests.per.connection",
      max_in_flight},
 

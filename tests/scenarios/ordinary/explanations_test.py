@@ -121,7 +121,8 @@ class Causes(ExplanationTest):
         self.assertIn("PASSED", said)
 
     def test_an_idle_second_member_is_no_fix_for_duplicates(self):
-        self.explain("crash_between_commits")
+        self.explain_faults('{ at = "9s", crash = "consumer-1", for = "5s" }',
+                            "--set=consumer.0.commit=auto")
         self.assertIn("auto.commit.interval.ms", self.advised())
         self.assertNotIn("members", self.advised())
 

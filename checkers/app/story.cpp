@@ -147,8 +147,8 @@ private:
                   "the client committed the offsets of " + early +
                       ", and a commit can come from the application or from its library");
         if (!habit.waits()) return fmt::format(": {}", fix);
-        return ". It did wait for all other records: check whether its library reported an error "
-               "for this one";
+        return ". It did wait for all other records: check what it does after an error or a "
+               "restart";
     }
 
     /// Replaces the likely cause, whose advice assumes a correct client, with a breach.

@@ -185,7 +185,7 @@ void count_risks(Findings& findings, const Ledger& ledger) {
     findings.exposure["sends"] = sends;
     findings.exposure["batches_retried"] = retried;
     findings.exposure["answers_lost"] = lost;
-    findings.exposure["elections"] = elections;
+    if (ledger.sees_nodes()) findings.exposure["elections"] = elections;
 }
 
 }  // namespace assize::checkers

@@ -95,7 +95,8 @@ def entry(verdict: dict, effect: str) -> str:
              for fix in fixes)
     return (f"\n### {verdict['title']}\n" + paragraph(escaped(comment)) +
             f"\n[![The timeline of this run]({picture})]({picture})\n" + "".join(items) +
-            f"\nRun [the scenario](../scenarios/library/gallery/{name}.toml), and then its first fix:\n"
+            f"\nRun [the scenario](../scenarios/library/gallery/{name}.toml), "
+            "and then its first fix:\n"
             f"\n```text\n./assize run {name}\n./assize run {name} {fixed}\n```\n")
 
 

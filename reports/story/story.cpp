@@ -142,6 +142,12 @@ std::string why_not_failed(const checkers::Verdict& verdict, const Headline& hea
     if (is_expected) return "the scenario expects this result";
     if (about && about->choice == checkers::CaveatChoice::kAllowed)
         return fmt::format("--allow names {}", about->caveat->id);
+    const auto is_broken = [](const PropertyVerdict& each) {
+        return each.has_violation() && each.guaranteed == checkers::Guaranteed::kYes &&
+               !each.caveat;
+    };
+    if (const auto* other = sim::find_where(verdict.properties, is_broken))
+        return fmt::format("the scenario expects the violation of {}", other->name);
     const std::string reason = "no guarantee was violated";
     if (headline.is_about_service) return reason + ". [expect.limits] can make this a failure";
     const bool is_strict_relevant =

@@ -214,6 +214,11 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
                          requests_in_words(each.request), each.error)});
     }
     const auto* atomicity = verdict.find(checkers::Property::kAtomicity);
+    // A record that the application has sent again is in the log twice, as two different sends.
+    const auto* once = verdict.find(checkers::Property::kAtMostOnce);
+    const bool is_input_sound =
+        (!atomicity || !atomicity->has_violation()) &&
+        (!once || sim::value_or(once->exposure, std::string("written_twice_for_that"), 0) == 0);
     std::vector<checkers::ReaderAccount> readers = sum_over_topics(verdict.readers);
     sim::stable_sort(readers, {}, is_exactly_once);  // The terminal shows only the first ones.
     for (const checkers::ReaderAccount& each : readers) {
@@ -224,8 +229,8 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
         const bool has_all = each[checkers::RecordClass::kProcessed] == each.acknowledged;
         if (each.kind == kPipeline && has_all && each.aborted_reads == 0)
             continue;  // Its own summary is complete.
-        summaries.push_back(in_words(each, group ? *group : checkers::GroupSummary(),
-                                     !atomicity || !atomicity->has_violation()));
+        summaries.push_back(
+            in_words(each, group ? *group : checkers::GroupSummary(), is_input_sound));
     }
     return summaries;
 }

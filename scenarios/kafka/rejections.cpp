@@ -296,6 +296,13 @@ std::string rejection_of_releases(const Plan& plan, const std::string& nodes,
         (std::ranges::any_of(plan.consumers, has_new_group, &ConsumerPlan::config) ||
          std::ranges::any_of(plan.pipelines, has_new_group, &PipelinePlan::consumer_config)))
         return "group.protocol=consumer needs nodes and clients of Kafka 4.0 or later";
+    // For these nodes, the simulated clients use the heartbeat of 3.9, which has no pattern.
+    const auto sends_pattern = [&](const ConsumerPlan& each) {
+        return each.membership && each.membership->pattern && has_new_group(each.config);
+    };
+    if (clients.empty() && !nodes.empty() && !is_release_at_least(nodes, 4, 1) &&
+        std::ranges::any_of(plan.consumers, sends_pattern))
+        return "a pattern with group.protocol=consumer needs nodes of Kafka 4.1, or --clients";
     return {};
 }
 

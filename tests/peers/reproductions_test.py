@@ -27,8 +27,8 @@ def pages_of_bugs() -> list[Path]:
     section = readme.split("\n## Bugs that it found\n")[1].split("\n## ")[0]
     _header, _rule, first, *others = re.findall(r"^\|.*", section, re.MULTILINE)
     in_table = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
-    # A link to a heading leads to an overview instead of a bug.
-    below = re.findall(r"\]\((docs/findings/[\w-]+\.md)\)", section.rsplit("|\n", 1)[1])
+    text_below = section.rsplit("|\n", 1)[1].strip().split("\n\n")[0]  # Only its first paragraph.
+    below = re.findall(r"\]\((docs/findings/[\w-]+\.md)\)", text_below)
     return [ROOT / link for link in in_table + below]
 
 

@@ -246,6 +246,7 @@ void max_in_flight(Situation& run) {
 
 /// Idempotence keeps the order without the cost of a single request in flight.
 void idempotence_for_order(Situation& run) {
+    if (!is_violated(run, Property::kOrderProducer)) return;
     for (const ProducerSetup& producer : run.setup.producers) {
         if (!producer.enable_idempotence && producer.acks == -1 && producer.max_in_flight > 1 &&
             producer.max_in_flight <= 5 && !producer.is_real)

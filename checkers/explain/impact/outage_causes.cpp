@@ -272,8 +272,11 @@ private:
         const sim::Duration session = session_of(leader, span);
         const bool was_absent = !cause.processes.empty();
         if (!was_absent) cause.name(leader, leader + " stopped being the leader");
+        const bool stays_unelected = was_absent && span.to == run.now() &&
+                                     !times.absence_of(leader, {span.to - kOrdinaryWait, span.to});
         const std::string rejoin =
-            !times.waited_for_old_session(leader, span)
+            stays_unelected ? "; " + leader + " came back, but was not elected again"
+            : !times.waited_for_old_session(leader, span)
                 ? ""
                 : until_session_ends(
                       {"; after its restart " + leader +
@@ -287,12 +290,9 @@ private:
             return broker != state.leader &&
                    !times.was_mostly_absent(setup_.node_name(broker), span);
         });
-        const bool stays_unelected = was_absent && span.to == run.now() &&
-                                     !times.absence_of(leader, {span.to - kOrdinaryWait, span.to});
         if (!has_successor)
             return cause.fixed_by(keys.replicas) + ", and no other in-sync replica was running" +
-                   (stays_unelected ? "; " + leader + " came back, but was not elected again"
-                                    : rejoin);
+                   rejoin;
         if (was_absent && span.length() > kNoticedWait && is_within_session(span, session))
             return until_session_ends(cause + ", and a leader is replaced only after", session);
         const bool is_renewed = ends_with_renewed_session(leader, span);
@@ -486,6 +486,8 @@ private:
         if (absence) {
             OutageCause cause = why_member_is_awaited(group, owner, span, absence, *this);
             if (cause.setting.empty() && is_mostly(Kind::kNoGroupCoordinator, group, span)) {
+                // An owner that was back soon is no cause. It waited for the coordinator too.
+                if (!times.was_mostly_absent(owner, span)) return;
                 cause.text +=
                     ", and the group had no coordinator that could reassign the partition";
             } else if (cause.setting.empty() && span.length() > kOrdinaryWait &&

@@ -194,10 +194,11 @@ Findings check_offset_stable(const RunState& run) {
     const std::int64_t delivered = ledger.read_spans().delivered();
     Findings findings{.property = Property::kOffsetStable,
                       .was_tested = delivered > 0,
-                      .exposure = {{"delivered", delivered}, {"truncations", 0}}};
-    for (const auto& partition : ledger.logs().partitions()) {
-        findings.exposure["truncations"] += static_cast<std::int64_t>(partition.truncations);
-    }
+                      .exposure = {{"delivered", delivered}}};
+    std::int64_t truncations = 0;
+    for (const auto& partition : ledger.logs().partitions())
+        truncations += static_cast<std::int64_t>(partition.truncations);
+    if (ledger.sees_nodes()) findings.exposure["truncations"] = truncations;
     findings.add_search([&ledger](const ViolationSink& sink) {
         const auto report = [&](const Conflict& each) { sink(violation_of(each, ledger)); };
         ConflictSearch(ledger, report).search();

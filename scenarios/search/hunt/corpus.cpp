@@ -219,7 +219,7 @@ reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
     for (const CorpusStatus status : std::set(corpus_statuses.begin(), corpus_statuses.end())) {
         document.heading(std::string(to_string(status)) +
                          (status == CorpusStatus::kStale
-                              ? " (this version of Assize cannot run these plans)"
+                              ? " (this command cannot run these plans; the errors say why)"
                               : ""));
         for (std::size_t i = 0; i < corpus.size(); ++i) {
             if (corpus_statuses[i] == status) document.code("", corpus[i].path);

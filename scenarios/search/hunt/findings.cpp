@@ -48,7 +48,8 @@ Failure difference(const Outcome& first, const Outcome& second) {
 
 Findings::Findings(const HuntOptions& options) : options_(options) {
     result_.seed = options.seed;
-    result_.parts = {{.command = options.command, .shard = options.shard}};
+    result_.parts = {{.command = with_hunt_options(options.command, options.corpus_option),
+                      .shard = options.shard}};
     if (options.systematic) result_.systematic = options.systematic->cases;
 }
 

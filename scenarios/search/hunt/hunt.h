@@ -53,7 +53,8 @@ struct HuntOptions {
     PlanSource source;
     /// The command line of the whole hunt, without its limits, such as "assize hunt --seed 0x2a".
     std::string command = {};
-    std::uint64_t seed = 1;  // The seed of the first run. Later runs use consecutive seeds.
+    std::string corpus_option = {};  // The option --corpus, which `command` leaves out.
+    std::uint64_t seed = 1;          // The seed of the first run. Later runs use consecutive seeds.
     Shard shard = {};
     HuntLimits limits = {};
     int workers = 1;

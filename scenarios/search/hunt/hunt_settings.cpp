@@ -433,6 +433,9 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
                                    : settings.corpus;
     options.corpus = TRY(read_corpus(corpus).map_error(bad_input));
     select_from_corpus(settings, options);
+    // The plans of a corpus can fail a hunt, so the command that repeats the hunt must name it.
+    if (!settings.corpus.empty())
+        options.corpus_option = " --corpus " + reports::for_shell(settings.corpus);
     options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
     return options;
 }

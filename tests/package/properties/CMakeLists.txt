@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 project(properties LANGUAGES CXX)
 
-find_package(assize 1.0 REQUIRED COMPONENTS gtest)
+find_package(assize 1.1 REQUIRED COMPONENTS gtest)
 add_executable(properties properties.cpp)
 target_link_libraries(properties PRIVATE assize::gtest GTest::gtest_main)

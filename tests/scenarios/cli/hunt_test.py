@@ -296,6 +296,7 @@ class Hunt(Hunts):
             path.write_text(text)
         part = self.hunt("--runs", "6", "--corpus", "corpus", "--shard", "1/2", *BUG)
         self.assertIn("The corpus had this failure before the hunt.", part.stdout)
+        self.assertIn(" --corpus corpus ", part.stdout.splitlines()[-1])
         self.assertEqual({path: path.read_text() for path in plans}, plans)
 
     def test_a_hunt_that_is_strict_keeps_plans_that_still_fail(self):

@@ -111,6 +111,15 @@ TEST(RealRejections, name_a_buffer_of_the_cleaner_with_which_kafka_does_not_star
                 HasSubstr("log.cleaner.dedupe.buffer.size"));
 }
 
+TEST(RealRejections, name_a_pattern_that_the_simulated_clients_cannot_send_to_a_release) {
+    Plan plan = plan_in_library("kip848_reconciliation");
+    EXPECT_EQ(rejection_of_releases(plan, "4.0.0", ""), "");
+    plan.consumers.front().membership->pattern = "orders";
+    EXPECT_THAT(rejection_of_releases(plan, "4.0.0", ""), HasSubstr("pattern"));
+    EXPECT_EQ(rejection_of_releases(plan, "4.0.0", "4.0.0"), "");
+    EXPECT_EQ(rejection_of_releases(plan, "4.1.0", ""), "");
+}
+
 TEST(RealRejections, leave_the_models_scheduling_to_a_note) {
     Plan plan = plan_in_library("stale_min_isr");
     EXPECT_THAT(notes_on_ignored_settings(plan, supervisor::Clock::kVirtual), ElementsAre());

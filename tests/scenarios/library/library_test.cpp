@@ -38,10 +38,11 @@ constexpr std::string_view kLongest = "epoch_exhaustion";
 std::vector<std::string> library() {
     std::vector<std::string> names;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(kFolder)) {
-        // See random_test.cpp, caveats_test.py, operations_test.py and kafka_features_test.py.
+        // See random_test.cpp, caveats_test.py, operations_test.py, kafka_features_test.py and
+        // documentation_test.py.
         const auto subject = entry.path().parent_path().filename();
         if (subject == "random" || subject == "caveats" || subject == "open" ||
-            subject == "operations" || subject == "on_kafka")
+            subject == "operations" || subject == "on_kafka" || subject == "gallery")
             continue;
         if (entry.path().extension() == ".toml") names.push_back(entry.path().stem());
     }

@@ -113,6 +113,7 @@ class Causes(ExplanationTest):
     def test_records_that_the_application_sends_again_are_duplicates(self):
         said = self.explain("application_resends", NO_RERUNS)
         self.assertIn("DUPLICATED: 2 of 2 records that the application sent again", said)
+        self.assertNotIn("exactly once", said)
 
     def test_a_key_that_moves_to_a_new_partition_is_reordered_only_for_a_late_reader(self):
         self.assertIn("REORDERED", self.explain("key_changes_partition", NO_RERUNS))
@@ -133,6 +134,23 @@ class Causes(ExplanationTest):
     def test_a_fix_without_a_new_problem_comes_first(self):
         self.explain("end_txn_arrives_late")
         self.assertEqual(self.verdict["advice"][0]["key"], "transaction.version")
+
+    def test_short_absences_do_not_explain_a_coordinator_that_never_returns(self):
+        said = self.explain_faults('{ at = "2s", shut_down = "consumer-1", for = "3s" }, '
+                                   '{ at = "4s", wipe = "coordinator(g)", for = "1s" }', NO_RERUNS,
+                                   "--set=cluster.config.offsets.topic.replication.factor=1")
+        self.assertIn("came back, but was not elected again", said)
+        self.assertNotRegex(said, "consumer-1 was down|could not register|2 members")
+
+    def test_an_expected_violation_behind_the_headline_is_not_denied(self):
+        said = self.explain("acks_one_loses", NO_RERUNS, "--bug=skip_record_on_fetch",
+                            '--set=expect={"order.no-skip"="violated"}')
+        self.assertNotIn("no guarantee was violated", said)
+
+    def test_without_the_events_of_nodes_their_counts_are_not_zero_but_missing(self):
+        self.explain("acks_one_loses", NO_RERUNS, "--clients-only")
+        counted = {name for each in self.verdict["properties"] for name in each.get("exposure", {})}
+        self.assertEqual(counted & {"sends", "elections", "truncations"}, {"sends"})
 
     def test_a_missing_topic_is_the_cause_and_its_creation_is_not(self):
         said = self.explain("topic_comes_late")

@@ -1,5 +1,5 @@
 // Shrunk plans of failures that hunts have found. Each must still reach its cause, and break no
-// promise for another one: see "Kept plans" in docs/guides/hunt.md.
+// promise for another one: see "Kept plans" in docs/internals/swarm.md.
 
 #include <gtest/gtest.h>
 

@@ -95,7 +95,7 @@ struct SubjectRange {
 };
 
 /// The verdict for one guarantee. The field names appear in reports and must not change
-/// (docs/guides/results.md).
+/// (docs/reference/files.md).
 struct PropertyVerdict {
     std::string name;  // For example, "durability.acked-survives".
     Guaranteed guaranteed = Guaranteed::kNo;
@@ -162,7 +162,7 @@ struct GroupCause {
     sim::Sentence cause;   // "consumer-2 crashed after it processed orders-0@41..48 and before ..."
     /// The events that show what happened to the first of the records, in chronological order.
     std::vector<WitnessStep> witness = {};
-    /// The kind of cause, such as "crash_before_commit". See docs/guides/results.md.
+    /// The kind of cause, such as "crash_before_commit". See docs/reference/files.md.
     std::string kind = {};
     /// Whether Kafka guarantees that this anomaly does not happen.
     Guaranteed guaranteed = Guaranteed::kNo;

@@ -51,7 +51,7 @@ struct PropertyRow {
 std::span<const PropertyRow> all_properties();
 
 /// Returns the name, such as "durability.acked-survives". Users rely on these names, so the names
-/// must not change (docs/guides/results.md).
+/// must not change (docs/reference/files.md).
 std::string_view to_string(Property property);
 PropertyCategory category_of(Property property);
 /// Returns true if the guarantee can be checked only with events from inside the nodes.

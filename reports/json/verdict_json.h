@@ -13,9 +13,9 @@ namespace assize::reports {
 /// The schema version of verdict.json.
 constexpr int kVerdictSchema = 1;
 
-/// Returns the text of verdict.json (docs/guides/results.md). The file also contains what is needed
-/// to generate a report later, such as `title`, `cluster`, `expectations`, and the `summary`,
-/// `reason` and `roles` of each guarantee.
+/// Returns the text of verdict.json (docs/reference/files.md). The file also contains what is
+/// needed to generate a report later, such as `title`, `cluster`, `expectations`, and the
+/// `summary`, `reason` and `roles` of each guarantee.
 std::string to_verdict_json(const RunSummary& run);
 
 /// Returns the content of verdict.json as a JSON value instead of as text.

@@ -190,7 +190,7 @@ struct PhaseScenario {
     bool operator==(const PhaseScenario&) const = default;
 };
 
-/// The table [hunt], which defines how a hunt varies the scenario. See docs/guides/scenarios.md.
+/// The table [hunt], which defines how a hunt varies the scenario. See docs/guides/hunt.md.
 struct HuntScenario {
     /// The kinds of random faults to add, as in RandomFaults::kinds. Each run uses some of these
     /// kinds. If the list is empty, a run has only the scenario's own faults.

@@ -17,7 +17,7 @@
 namespace assize::scenarios {
 
 /// Records the history of a run in Jepsen's format. The history lists the requests of client
-/// applications and their results as op maps (see docs/guides/results.md).
+/// applications and their results as op maps (see docs/reference/files.md).
 ///
 /// A Jepsen process runs one operation at a time, but a producer has many concurrent sends. So each
 /// send gets its own Jepsen process, which the producer reuses once the outcome is known. Offset

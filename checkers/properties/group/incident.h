@@ -11,7 +11,7 @@
 namespace assize::checkers {
 
 /// The reason why a group repeated or skipped records. Do not change the names, because they are
-/// part of the report format (docs/guides/results.md).
+/// part of the report format (docs/reference/files.md).
 enum class CauseKind : std::uint8_t {
     // Causes of repeated records. In these cases, the next owner started before the records.
     /// The consumer died after it processed the records but before it committed.

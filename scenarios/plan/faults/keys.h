@@ -21,7 +21,7 @@ struct RequiredMember {
 };
 
 /// A type of fault or operator action. Scenario files, reports, `assize list faults`, the JSON
-/// Schema and docs/guides/scenarios.md use this description. All members are required.
+/// Schema and docs/reference/fault-actions.md use this description. All members are required.
 struct FaultKind {
     std::string_view name;     // The key that selects this action in a [[fault]] table.
     std::string_view meaning;  // One sentence, without an initial capital or a full stop.

@@ -47,7 +47,7 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source);
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
 
 // The following functions serve a hunt that is based on a scenario file. The file's [hunt] table
-// defines what may vary (see docs/guides/scenarios.md).
+// defines what may vary (see docs/guides/hunt.md).
 
 /// Draws one value for each key of HuntScenario::vary, and returns the settings in the "key=value"
 /// form of `--set`. The caller must read the file again with these settings.

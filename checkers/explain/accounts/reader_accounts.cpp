@@ -96,8 +96,7 @@ private:
             reader_.only_receives() ? visit_all(span->deliveries) : visit_all(span->processed);
             for (const state::Transformation& each : span->transformed) {
                 if (!each.input.known()) continue;
-                const state::SendRef result = result_of(ledger_, *span, each);
-                for (auto copies = committed_copies(ledger_, result); copies > 0; --copies)
+                for (auto copies = committed_copies(ledger_, *span, each); copies > 0; --copies)
                     visit(each.input, each.event, true);
             }
         }

@@ -35,7 +35,7 @@ std::vector<CommittedResult> committed_results(const GroupPartition& history,
     for (const ReadSpan* read_span : history.read_spans) {
         for (const Transformation& made : read_span->transformed) {
             const SendRef result = result_of(ledger, *read_span, made);
-            if (committed_copies(ledger, result) > 0) results.push_back({&made, result, read_span});
+            if (committed_copies(ledger, *read_span, made) > 0) results.push_back({&made, result, read_span});
         }
     }
     sim::stable_sort(results, {}, [](const CommittedResult& each) { return each.made->offset; });
@@ -66,6 +66,23 @@ std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
     return copies;
 }
 
+std::int64_t committed_copies(const Ledger& ledger, const ReadSpan& span,
+                              const Transformation& made) {
+    const SendRef result = result_of(ledger, span, made);
+    if (ledger.sees_nodes() || !result.known() ||
+        fate_of_send(ledger, result) != TransactionFate::kOpen ||
+        !std::ranges::all_of(ledger.record_index().locations_of(result), &RecordLocation::deleted))
+        return committed_copies(ledger, result);
+    for (const ReadSpan& next : ledger.read_spans().all()) {
+        if (next.group != span.group || next.partition != span.partition || next.turns.empty() ||
+            next.turns.front().event < made.event)
+            continue;
+        const ReadSpan::Turn& start = next.turns.front();
+        return start.reason == model::PositionReason::kCommitted && start.position > made.offset;
+    }
+    return 0;
+}
+
 void take_results(GroupPartition& history, const Ledger& ledger) {
     history.inputs.resize(history.read_spans.size());
     std::map<std::int64_t, std::vector<SendRef>> dropped;  // By offset.
@@ -74,7 +91,7 @@ void take_results(GroupPartition& history, const Ledger& ledger) {
         std::vector<state::Processing> inputs;
         for (const Transformation& made : read_span.transformed) {
             const SendRef result = result_of(ledger, read_span, made);
-            std::int64_t copies = committed_copies(ledger, result);
+            std::int64_t copies = committed_copies(ledger, read_span, made);
             if (copies == 0 && result.known() &&
                 fate_of_send(ledger, result) == TransactionFate::kOpen) {
                 history.undecided.insert(made.offset);

@@ -152,6 +152,15 @@ class Causes(ExplanationTest):
         counted = {name for each in self.verdict["properties"] for name in each.get("exposure", {})}
         self.assertEqual(counted & {"sends", "elections", "truncations"}, {"sends"})
 
+    def test_from_outside_an_offset_shows_that_deleted_results_were_committed(self):
+        said = self.explain("results_expire_after_crash", NO_RERUNS, "--clients-only")
+        self.assertIn("processed 74 inputs once", said)
+        self.assertNotRegex(said, "STUCK|not processed yet")
+        # If the request is lost instead, the transaction is aborted and the inputs are read again.
+        said = self.explain("results_expire_after_crash", NO_RERUNS, "--clients-only",
+                            "--set=fault.0.message.side=request", "--set=fault.0.message.by=5s")
+        self.assertNotRegex(said, "STUCK|DUPLICATED|not processed yet")
+
     def test_a_missing_topic_is_the_cause_and_its_creation_is_not(self):
         said = self.explain("topic_comes_late")
         self.assertIn("Topic t did not exist.", said)

@@ -35,7 +35,8 @@ std::vector<CommittedResult> committed_results(const GroupPartition& history,
     for (const ReadSpan* read_span : history.read_spans) {
         for (const Transformation& made : read_span->transformed) {
             const SendRef result = result_of(ledger, *read_span, made);
-            if (committed_copies(ledger, *read_span, made) > 0) results.push_back({&made, result, read_span});
+            if (committed_copies(ledger, *read_span, made) > 0)
+                results.push_back({&made, result, read_span});
         }
     }
     sim::stable_sort(results, {}, [](const CommittedResult& each) { return each.made->offset; });

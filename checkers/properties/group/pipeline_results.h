@@ -13,8 +13,9 @@ namespace assize::checkers {
 /// log, and is either non-transactional or part of a committed transaction.
 std::int64_t committed_copies(const state::Ledger& ledger, state::SendRef result);
 /// Does the same for the result of `made`. Clients cannot see the outcome of a transaction whose
-/// worker has died and whose results were deleted unread. Without the events of nodes, such a result
-/// counts as committed if the next owner of the partition got a committed offset beyond its input.
+/// worker has died and whose results were deleted unread. Without the events of nodes, such a
+/// result counts as committed if the next owner of the partition got a committed offset beyond its
+/// input.
 std::int64_t committed_copies(const state::Ledger& ledger, const state::ReadSpan& span,
                               const state::Transformation& made);
 

@@ -173,7 +173,7 @@ private:
             auto rank = sim::collect<std::int64_t>(problems_, [&](EffectKind kind) {
                 return is_problem(kind, after) ? 1 + (after[kind] * 20 / before_[kind] + 1) / 2 : 0;
             });
-            // Of two fixes for the main problem, prefer the one that brings no new problem.
+            // Prefer a fix that brings no new problem, if two fixes help equally with the main one.
             const auto is_new = [&](EffectKind kind) {
                 return is_problem(kind, after) && !is_problem(kind, before_);
             };

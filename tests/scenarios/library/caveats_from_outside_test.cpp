@@ -70,7 +70,7 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "unclean-leader-election",
 };
 
-/// Of the effects of a clock jump, only rejected timestamps are visible from outside.
+/// Returns a plan with rejected timestamps, the only effect of a clock jump that clients can see.
 Plan plan_with_rejected_timestamps() {
     const std::vector<std::string> settings{
         R"(fault=[{at="1s",clock_jump={target="accounting-1",by="2h"}}])"};

@@ -52,6 +52,15 @@ void add_corrupt_quorum_leader(Observation& seen) {
         if (log.end < end && log.end.value() <= *damaged)
             add_stuck_node(seen, seen.setup().node_name(node.value()), cause);
     }
+    // A broker needs a new record of the metadata log for its first block of producer ids.
+    const state::Sends& sends = seen.ledger().sends();
+    for (const ProducerSetup& each : seen.setup().producers) {
+        const std::uint32_t number = sends.find_producer(each.name);
+        if (each.enable_idempotence && number != state::kNoNumber &&
+            std::ranges::none_of(sends.of(number),
+                                 [](const state::Send& send) { return send.ok(); }))
+            add_stuck_producer(seen, each, cause);
+    }
 }
 
 /// Finds the nodes whose own metadata log is corrupt and ends inside a batch of the leader. The
@@ -207,7 +216,8 @@ const Caveat kCorruptRecord{
              .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
              .scenario = "corrupt_record"},
     .explains = kStuckClients | kDirtyReads | kOfUnreadCommits |
-                Anomalies{Anomaly::kNoRecovery, Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
+                Anomalies{Anomaly::kNoRecovery, Anomaly::kLateSend, Anomaly::kPollSkip,
+                          Anomaly::kSkippedProcessing},
     .observe = observe_corrupt_record};
 
 }  // namespace assize::checkers

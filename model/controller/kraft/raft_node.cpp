@@ -161,9 +161,14 @@ wire::FetchResponse RaftNode::handle(sim::Fiber& fiber, const wire::FetchRequest
     const sim::Deadline deadline =
         fiber.after(sim::Duration::milliseconds(std::max(request.max_wait_ms, 0)));
     for (;;) {
+        const Offset end = running_ ? machine_->log().end() : Offset(0);
         wire::FetchResponse response = handle<wire::FetchRequest>(fiber, request);
         if (!is_empty_fetch(request, response)) return response;
-        const auto news = [&] { return !running_ || needs_early_heartbeat(request); };
+        // A damaged log can have records that a read does not find. Another read would not help.
+        const bool is_unreadable = end > Offset(only_partition(request)->fetch_offset);
+        const auto news = [&] {
+            return !running_ || (!is_unreadable && needs_early_heartbeat(request));
+        };
         if (!machine_->progress().wait_until(fiber, deadline, news)) return response;
     }
 }

@@ -151,10 +151,40 @@ void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span,
              {.partition = name, .client = ledger.read_spans().reader_name(span.reader)}, *cause);
 }
 
+/// The response to a fetch from the old topic can arrive after the metadata of the new one. If it
+/// names a leader, the consumer takes that leader's epoch for the new topic too. It then ignores
+/// all metadata as stale, and the brokers reject its epoch.
+/// Source: AbstractFetch.handleFetchSuccess and Metadata.updatePartitionLeadership.
+void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
+    const state::Ledger& ledger = seen.ledger();
+    const std::string& name = ledger.partition_name(span.partition);
+    const std::string& reader = ledger.read_spans().reader_name(span.reader);
+    const auto& log = ledger.logs().at(span.partition);
+    const auto& old = ledger.logs().at(log.before);
+    const auto host = seen.processes().find(reader).host;
+    const auto* own = host ? sim::lookup(seen.trackers().leader_hints.hosts(), *host) : nullptr;
+    const auto healed = seen.run().healing().ended;
+    if (!own || !healed || own->unknown_epoch < *healed || !old.topic_deletion() ||
+        !old.history->latest || !log.history->latest ||
+        old.history->latest->epoch <= log.history->latest->epoch)
+        return;
+    const auto* hint = sim::find_where(own->hints, [&](const LeaderHints::Hint& each) {
+        return each.metadata > old.topic_deletion()->event &&
+               each.sent < log.history->leaderships.front().event;
+    });
+    if (!hint) return;
+    seen.add({Anomaly::kConsumerBehind}, {.partition = name, .client = reader},
+             {hint->received,
+              fmt::format("the topic was deleted and created again, and a late Fetch response gave "
+                          "{} a leader epoch of the old {}",
+                          reader, name)});
+}
+
 void add_waits_for_old_epoch(Observation& seen) {
     using enum model::PositionReason;
     for (const state::ReadSpan& span : seen.ledger().read_spans().all()) {
         if (seen.ledger().logs().at(span.partition).before == state::kNoNumber) continue;
+        add_wait_after_late_hint(seen, span);
         for (const state::ReadSpan::Turn& turn : span.turns) {
             if (turn.reason == kCommitted || turn.reason == kSeek)
                 add_wait_for_old_epoch(seen, span, turn);

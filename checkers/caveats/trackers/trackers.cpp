@@ -11,6 +11,7 @@ void Trackers::add_to(Router& router) {
     router.add(node_failures);
     router.add(client_failures);
     router.add(metadata_responses);
+    router.add(leader_hints);
     router.add(stale_end_offsets);
     router.add(unread_markers);
     if (run.setup().transaction_version < 2) {

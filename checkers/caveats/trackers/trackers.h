@@ -7,6 +7,7 @@
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
 #include "checkers/caveats/trackers/late_metadata_updates.h"
+#include "checkers/caveats/trackers/leader_hints.h"
 #include "checkers/caveats/trackers/metadata_responses.h"
 #include "checkers/caveats/trackers/node_failures.h"
 #include "checkers/caveats/trackers/outside_view.h"
@@ -41,6 +42,7 @@ struct Trackers {
     NodeFailures node_failures{run.trace()};
     ClientFailures client_failures{run};
     MetadataResponses metadata_responses = {};
+    LeaderHints leader_hints = {};
     StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};

@@ -68,8 +68,10 @@ private:
     void find_open_transaction(const state::WrittenBatch& first) {
         const bool is_closed = first.closed_by != state::kNoNumber;
         const auto* marker = is_closed ? &ledger_.logs().written()[first.closed_by] : nullptr;
-        const TimeSpan span{times.of(first.written),
-                            marker ? times.of(marker->written) : run.now()};
+        const auto* deletion = ledger_.logs().at(first.partition).topic_deletion();
+        const TimeSpan span{times.of(first.written), marker     ? times.of(marker->written)
+                                                     : deletion ? times.of(deletion->event)
+                                                                : run.now()};
         if (span.length() <= kNoticedWait) return;
         const std::string& partition = ledger_.partition_name(first.partition);
         const std::string& name =

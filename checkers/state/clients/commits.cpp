@@ -146,7 +146,11 @@ void Commits::on(const model::TransactionEnded& payload, const sim::Event& event
 
 void Commits::on(const model::OffsetPending& payload, const sim::Event& event) {
     OfPartition& commits = of(payload.group, payload.partition);
-    const auto request = request_of(commits, payload);
+    auto request = request_of(commits, payload);
+    // A late copy of a committed request is a part of a later transaction.
+    if (request && request->get().fate == TransactionFate::kCommitted &&
+        transactions_.all()[request->get().transaction].ended < event.id)
+        request.reset();
     if (request) request->get().fate = TransactionFate::kOpen;
     pending_[{groups_.of(payload.group), payload.producer_id}].push_back(
         {.commits = &commits,

@@ -254,7 +254,9 @@ void CheckerSet::on_logged(const sim::Event& event) {
         white_box_.history().partitions.add_to_lists(event);
     if (event.as<model::BecameLeader>() || event.as<model::BecameFollower>())
         impact_collector_.replaced_leaders().on_event(event);
-    if (event.as<model::CoordinatorLoaded>() ||
+    attribution_.on_logged(event);
+    if (event.as<model::CoordinatorLoaded>() || event.as<model::BecameLeader>() ||
+        event.as<model::BrokerRegistrationFailed>() ||
         (removed && removed->reason == model::MemberRemoval::kSessionExpired) ||
         (changed && changed->reason == model::kTransactionTimeoutReason))
         impact_collector_.on_event(event);

@@ -95,7 +95,8 @@ Found undecided(const Verdict& verdict) {
 }
 
 /// A consumer that is rejected, or is stuck for a known cause, outranks its usual symptoms: its
-/// group repeats records, or a guarantee about delivery is undecided.
+/// group repeats records, or a guarantee about delivery is undecided. So does a cluster that leaves
+/// a consumer behind, because it does not recover for a known cause.
 Found blocked_consumer(const Verdict& verdict) {
     const Found records = impact_down_to<Impact::kReordered>(verdict);
     const Found symptom = records ? records : undecided(verdict);
@@ -106,7 +107,11 @@ Found blocked_consumer(const Verdict& verdict) {
     const bool is_behind = std::ranges::any_of(
         verdict.readers, [](const ReaderAccount& each) { return each[RecordClass::kPending] > 0; });
     return worst_impact(verdict, [&](const Lead& lead) {
-        if (lead.property && lead.property == verdict.find(Property::kConsumersCatchUp))
+        const auto is_about = [&](Property property) {
+            return lead.property && lead.property == verdict.find(property);
+        };
+        if (is_about(Property::kConsumersCatchUp) ||
+            (is_behind && !records && is_about(Property::kClusterRecovers)))
             return lead.property->caveat && !lead.property->caveat->is_open();
         return is_behind && lead.impact->impact == Impact::kRefused &&
                lead.impact->unit == ImpactUnit::kConsumers;

@@ -65,6 +65,9 @@ struct CaveatInfo {
     /// The release or the feature that fixes a bug of Kafka. Empty if no such release is known.
     std::string_view fixed_by = {};
     std::string_view scenario;  // The name of a scenario in the library that shows the caveat.
+    /// If true, the model does not have this behaviour. `scenario` is then the path of a file in
+    /// the repository, which must run on real nodes.
+    bool needs_real_nodes = false;
 
     /// Whether the cause is in the nodes, in the client or in both. Set for every caveat of the
     /// kind kKafkaBug, and for some of the kind kLimit.

@@ -186,6 +186,8 @@ struct Outage {
     /// The processes that `cause` names because they were down, paused or cut off.
     std::vector<std::string> processes = {};
     std::vector<sim::EventId> events = {};  // Events that `cause` describes, for the story.
+    /// The value of `setting` that had to pass, if it is a timeout. Not in verdict.json.
+    std::optional<sim::Duration> timeout = {};
 
     sim::Duration length() const { return longest.length(); }
 };

@@ -103,7 +103,8 @@ def caveat_entry(caveat: dict, scenario: Path) -> str:
             f"{real_runs if (ROOT / 'docs' / page).exists() else ''}"
             f"- Versions: {caveat['versions'] or 'not known'}\n"
             f"- Workaround: {caveat['workaround']}\n"
-            f"- Example: [`{caveat['scenario']}`](../../{scenario.relative_to(ROOT)})\n")
+            f"- Example: [`{scenario.stem}`](../../{scenario.relative_to(ROOT)})"
+            f"{', only on real nodes' if caveat.get('needs_real_nodes') else ''}\n")
     return re.sub(r"(?<![\w`])__\w+", r"`\g<0>`", text)  # Markdown reads __ as emphasis.
 
 
@@ -152,7 +153,8 @@ class Reference:
                       for each in faults])
         text += "\n## Actions\n"
         for fault in faults:
-            ends = ENDS.get(fault["lasting"], "It lasts for the time in `for`, or until healing.")
+            ends = ENDS.get(fault["lasting"],
+                            "The fault ends after the time in `for`, or at healing.")
             text += (f"\n### {fault['name']}\n\n```toml\n{fault['example']}\n```\n\n"
                      f"{sentence(fault['meaning'])} {ends}\n")
             keys = keys_of(actions[fault["name"]])
@@ -189,6 +191,8 @@ class Reference:
 
     def caveats(self) -> str:
         paths = {path.stem: path for path in (ROOT / "scenarios/library").rglob("*.toml")}
+        paths |= {str(path.relative_to(ROOT)): path
+                  for path in (ROOT / "docs/findings/hunts").glob("*.toml")}
         caveats = sorted(self.listed("caveats"), key=lambda each: EVIDENCE.index(each["evidence"]))
         counts, entries = [], ""
         for section, title in CAVEAT_SECTIONS.items():

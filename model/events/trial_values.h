@@ -20,7 +20,7 @@ ENUM_NAMES(Phase);
 enum class FaultArea : std::uint8_t { kDeath, kPause, kNetwork, kDisk, kClock, kOperator, kDelay };
 ENUM_NAMES(FaultArea);
 
-/// What clients may have to wait for after a fault. Source: docs/internals/invariants.md#stalls.
+/// The waits that a fault may cause for clients. Source: docs/internals/invariants.md#stalls.
 struct Recovery {
     /// The steps of a recovery. Each step may take as long as some timeouts.
     enum Step : unsigned {

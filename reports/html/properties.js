@@ -62,7 +62,8 @@ function showReproduction(run) {
                                     : "Make another attempt; this run cannot be repeated exactly",
                      run.reproduce]];
   if (run.folder && run.replayable) {
-    commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${folder}`]);
+    commands.push(["Replay exactly this plan, and verify the trace",
+                   `assize replay ${folder}${run.permissions}`]);
   }
   if (run.folder) {
     commands.push(["See one event", `assize log ${folder} --event ${run.story[0]?.id ?? 1}`],

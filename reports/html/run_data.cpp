@@ -166,6 +166,7 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
         {"variant", run.bug},
         {"folder", run.folder},
         {"reproduce", run.reproduce},
+        {"permissions", run.permissions},
         {"trace_hash", hash_text(run.trace_hash)},
         {"deterministic", run.determinism == Determinism::kChecked},
         {"stats",

@@ -399,6 +399,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("files", run.files);
     json.optional("notes", run.notes);
     json.required("reproduce", run.reproduce);
+    json.optional("permissions", run.permissions, !run.permissions.empty());
     json.optional("stopped_early", run.stopped_early, run.stopped_early);
 }
 

@@ -124,8 +124,8 @@ private:
     }
 
     void add_failed_sends() {
-        // A real producer can also fail a send in its own buffer, which the cluster never sees.
-        const std::string seen = verdict_.clients ? " that reached the cluster" : "";
+        // A real producer can also fail a send in its own buffer, which Assize never sees.
+        const std::string seen = verdict_.clients ? " that left a producer" : "";
         if (impact_.failed.empty() && impact_.unanswered == 0 && impact_.sent > 0)
             add("no send" + seen + " failed");
         for (const checkers::FailedSends& each : impact_.failed) {
@@ -209,7 +209,12 @@ private:
             // If the run has worse problems to report, such as lost records, we mention only counts
             // of 5 or more.
             if (count < (impact_.impacts.empty() ? 2 : 5)) continue;
-            add(fmt::format("group {} had {} rebalances", group, count));
+            // The sentence about a real group has this number too.
+            const auto* real = verdict_.clients ? sim::find_by(verdict_.clients->groups, group,
+                                                               &checkers::RealGroup::group)
+                                                : nullptr;
+            if (!real || real->max_members == 0)
+                add(fmt::format("group {} had {} rebalances", group, count));
             has_rebalanced = true;
         }
         if ((has_load || has_rebalanced) && !impact_.end_to_end.empty()) {

@@ -75,6 +75,8 @@ struct RunSummary {
     std::vector<std::string> files = {};
     std::vector<std::string> notes = {};  // Further remarks, in sentences.
     std::string reproduce;                // The complete command that reproduces the run.
+    /// The options that its plan needs, such as " --allow-jars kafka", each after a space.
+    std::string permissions = {};
     Determinism determinism = Determinism::kNotChecked;
     /// True if a limit stopped the run, so the trace covers only the first part of the run.
     bool stopped_early = false;

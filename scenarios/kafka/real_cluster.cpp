@@ -301,12 +301,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     emit_logged(node.name);
     if (status && shutting_down_.contains(node.name)) return;
     // Without this event, the exit would look like an orderly shutdown.
-    const auto* config = sim::find_by(config_.nodes, node.name, &model::NodeConfig::name);
-    if (config && status && *status != 0) {
-        fiber.incarnation().emit(
-            model::NodeFailed{config->id.value(), fmt::format("exit status {}", *status)},
-            {.changed = sim::Changed::kYes});
-    }
+    if (LoggedEvents* logged = sim::lookup(logged_, node.name); logged && status && *status != 0)
+        fiber.incarnation().emit(logged->failure_of_exit(*status), {.changed = sim::Changed::kYes});
     migration_.hold_back(fiber, node.name);
     ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
                                          : fmt::format("could not be started ({})", status.error());

@@ -23,6 +23,7 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/safe_streams.h"
 #include "scenarios/launch/load_plan.h"
+#include "scenarios/plan/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "sim/result.h"
 
@@ -127,6 +128,7 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .trace_hash = result.trace_hash,
             .notes = std::move(notes),
             .reproduce = reproduce,
+            .permissions = permission_options(),
             .stopped_early = result.stopped_early,
             .verdict = result.verdict,
             .target = result.target,

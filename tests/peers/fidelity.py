@@ -103,7 +103,8 @@ def subjects(program: Path) -> dict:
                                          stdout=subprocess.PIPE).stdout)
     library = listed("scenarios")["scenarios"]
     caveats = {each["id"]: each for each in listed("caveats")
-               if "cause_in" in each or each["kind"] == "model-gap"}
+               if ("cause_in" in each or each["kind"] == "model-gap")
+               and not each.get("needs_real_nodes")}
     names = [each["name"] for each in library if each["subject"] != "on_kafka"]
     plans = [each["name"] for each in library if Path(each["path"]).parent.name == "open"]
     return {"scenarios": names, "clients": names, "findings": [*caveats, *plans],

@@ -105,6 +105,21 @@ class StallsTest(unittest.TestCase):
         self.assertGreater(executed_lines("createTopic"), 20)
         self.assertEqual(executed_lines("deleteTopic"), 0)
 
+    def test_the_coverage_works_with_a_release_that_was_compiled_for_java_8(self):
+        done = self.assize("hunt", 'crash = "broker-1"', "--on=kafka:3.9.1", "--coverage",
+                           "--runs=1", "--seed=1", "--screen=1", "--out=hunt")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertRegex(done.stderr, r"have executed \d{5} of the")
+
+    def test_a_new_leader_that_is_stalled_is_a_cause_of_the_outage(self):
+        faults = ('stall_thread = { class = "Partition", method = "makeLeader", '
+                  'target = "broker-2" }\n[[fault]]\nat = "1s"\ncrash = "broker-1"\nfor = "5s"')
+        done = self.assize("run", faults, "--on=kafka:4.4.0", "--set=cluster.brokers=3",
+                           "--set=topic.0.replication_factor=3",
+                           "--set=topic.0.assignment=[[1,2,3]]")
+        self.assertRegex(" ".join(done.stdout.split()), r"broker-2 was elected, but did not take "
+                         r"over for \d+ ms, while one of its threads was stalled")
+
     def test_a_fixed_race_is_shown_only_by_the_release_before_the_fix(self):
         done = subprocess.run([PROGRAM, "confirm", RACE, "--on=kafka:3.9.0", "--on=kafka:3.9.1",
                                "--runs=2", "--json"], cwd=self.folder, capture_output=True,

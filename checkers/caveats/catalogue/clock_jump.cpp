@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/losses.h"
@@ -19,7 +21,7 @@ void add_early_deletions(Observation& seen) {
             // these two events as the cause.
             const std::uint32_t number = seen.ledger().find_partition(partition);
             const auto* moved = seen.ledger().logs().at(number).deletion_of(each.begin);
-            seen.add(Anomalies::all().without(kStuckClients),
+            seen.add(Anomalies::all().without(kStuckClients | Anomalies{Anomaly::kNoRecovery}),
                      {.partition = partition, .offsets = {0, each.end}},
                      {moved ? std::min(moved->event, each.event) : each.event,
                       fmt::format("{} deleted the data too early: {}", to_string(each.limit),
@@ -114,8 +116,37 @@ void add_invalid_timestamps(Observation& seen) {
     }
 }
 
+/// A controller measures the linger time of a batch of metadata records with the wall clock. If the
+/// clock jumps back in that time, the controller writes nothing until the clock has caught up. The
+/// model does not have this. Source: BatchAccumulator.timeUntilDrain, and a run on Kafka 4.4.0 of
+/// docs/findings/hunts/controller_clock_jumps_back.toml.
+void add_lingering_controller(Observation& seen) {
+    const auto& jump = seen.trackers().outside.jump_of_controller;
+    if (!jump || jump->until_caught_up.to < seen.run().now()) return;
+    constexpr sim::Duration kTimeToRegister = sim::Duration::seconds(10);
+    std::vector<std::string> waiting;
+    bool is_one_rejected = false;
+    for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
+        const ProcessHistory::Process& process = seen.processes().find(name);
+        const NodeSetup* setup = sim::find_by(seen.setup().nodes, name, &NodeSetup::name);
+        // A broker that has failed, or keeps restarting, does not wait for the controller.
+        if (!setup || !setup->is_broker || !process.alive || node.failed_directory ||
+            seen.run().now() - process.starts.back() < kTimeToRegister)
+            continue;
+        waiting.push_back(name);
+        is_one_rejected |= node.has_restarted && !node.registered;
+    }
+    if (!is_one_rejected) return;
+    const Cause cause{jump->event,
+                      fmt::format("the clock of the active controller {} jumped back, and the "
+                                  "controller has changed no partition since then",
+                                  jump->controller)};
+    for (const std::string& name : waiting) add_stuck_node(seen, name, cause);
+}
+
 void observe_clock_jump(Observation& seen) {
     add_invalid_timestamps(seen);
+    if (!seen.setup().has_zookeeper()) add_lingering_controller(seen);
     if (!seen.setup().sees_nodes) return;
     add_early_deletions(seen);
     add_early_tombstones(seen);
@@ -130,14 +161,16 @@ const Caveat kClockJump{
              .evidence = Evidence::kSource,
              .summary =
                  "A wall clock jumps. As a result, records or tombstones are deleted early, a "
-                 "coordinator acts late, or a leader rejects records because of their timestamps",
-             .reference = "UnifiedLog.deleteRetentionMsBreachedSegments, "
-                          "TransactionStateManager.timedOutTransactions",
+                 "coordinator or the controller acts late, or a leader rejects records because of "
+                 "their timestamps",
+             .reference =
+                 "UnifiedLog.deleteRetentionMsBreachedSegments, "
+                 "TransactionStateManager.timedOutTransactions, BatchAccumulator.timeUntilDrain",
              .versions = "trunk of October 2024",
              .workaround = "synchronise clocks gradually, without steps",
              .scenario = "clock_jump_deletes_records"},
-    .explains =
-        kStuckClients | kProcessing | kOfMissingTombstones | Anomalies{Anomaly::kWrongResult},
+    .explains = kStuckClients | kProcessing | kOfMissingTombstones |
+                Anomalies{Anomaly::kWrongResult, Anomaly::kNoRecovery},
     .observe = observe_clock_jump,
     .needs_node_events = false};
 

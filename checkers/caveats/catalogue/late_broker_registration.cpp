@@ -44,6 +44,7 @@ const Caveat kLateBrokerRegistration{
          .cause_in = CausePlace::kNodes},
     .explains = kStuckClients | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_late_broker_registration,
-    .release = CaveatRelease::kWithKraft};
+    .release = CaveatRelease::kWithKraft,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

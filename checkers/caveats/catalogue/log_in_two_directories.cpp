@@ -7,7 +7,7 @@ namespace assize::checkers {
 namespace {
 
 void observe_log_in_two_directories(Observation& seen) {
-    add_divergence(seen, UndetectedDivergence::Cause::kSecondLog);
+    if (seen.setup().sees_nodes) add_divergence(seen, UndetectedDivergence::Cause::kSecondLog);
     for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
         if ((!node.has_log_twice && !node.had_log_twice) || !node.ever_had_failed_directory)
             continue;
@@ -35,6 +35,7 @@ const Caveat kLogInTwoDirectories{
              .scenario = "log_in_two_directories",
              .cause_in = CausePlace::kNodes},
     .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
-    .observe = observe_log_in_two_directories};
+    .observe = observe_log_in_two_directories,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

@@ -1,16 +1,48 @@
 #include <fmt/format.h>
 
+#include <optional>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/positions.h"
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
 namespace {
 
+/// From outside, nobody checks whether a deletion was due. It must at least have been possible.
+bool may_be_due(const std::string& partition, const Observation& seen) {
+    const TopicSetup* topic = seen.setup().topic(topic_of(partition));
+    return seen.setup().sees_nodes || seen.trackers().outside.has_deleting_fault ||
+           (topic && (topic->retention_bytes ||
+                      (topic->retention_ms &&
+                       *topic->retention_ms < sim::whole_ms(seen.run().now().since_origin()))));
+}
+
+/// Finds a deletion of results before a worker restored its state from them. From outside, it shows
+/// in the worker's reset to the log start offset.
+std::optional<Cause> deletion_before(sim::EventId restored, const std::string& worker,
+                                     const std::string& results, const Observation& seen) {
+    const auto cause = [&](sim::EventId event, std::string_view by) {
+        return Cause{event, fmt::format("the worker {} restores its state from {}, but {} deleted "
+                                        "records from that partition",
+                                        worker, results, by)};
+    };
+    const auto* reset =
+        sim::lookup(seen.trackers().outside.resets_above_zero, std::pair(worker, results));
+    if (reset && *reset < restored && may_be_due(results, seen))
+        return cause(*reset, "the brokers had");
+    const Deletion* deletion = seen.run().deletion_of(results, 0);
+    if (!deletion || !deletion->is_due || deletion->event > restored) return std::nullopt;
+    return cause(deletion->event, to_string(deletion->limit));
+}
+
 void observe_pipeline_records_deleted(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         const auto* deletion = deletion_before_reset(*each, seen.run());
-        if (!deletion || each->anomaly != GroupAnomaly::kSkipped) continue;
+        if (!deletion || each->anomaly != GroupAnomaly::kSkipped ||
+            !may_be_due(seen.ledger().partition_name(each->partition), seen))
+            continue;
         seen.add(*each,
                  {deletion->event, "the records were deleted before the next member reached them"});
     }
@@ -18,14 +50,10 @@ void observe_pipeline_records_deleted(Observation& seen) {
         if (!part->wrong_folds.first) continue;
         const std::string worker = producer_of(seen.ledger(), part->wrong_folds.first->result);
         for (const std::string& results : seen.setup().partitions_of(part->pipeline->output)) {
-            const Deletion* deletion = seen.run().deletion_of(results, 0);
-            if (!deletion || !deletion->is_due ||
-                deletion->event > part->wrong_folds.first->restored)
-                continue;
-            seen.add({Anomaly::kWrongResult}, {.partition = part->partition, .client = worker},
-                     {deletion->event, fmt::format("the worker {} restores its state from {}, but "
-                                                   "{} deleted records from that partition",
-                                                   worker, results, to_string(deletion->limit))});
+            if (auto cause =
+                    deletion_before(part->wrong_folds.first->restored, worker, results, seen))
+                seen.add({Anomaly::kWrongResult}, {.partition = part->partition, .client = worker},
+                         std::move(*cause));
         }
     }
 }
@@ -44,6 +72,7 @@ const Caveat kPipelineRecordsDeleted{
                            "workers restore their state from them",
              .scenario = "pipeline_records_deleted"},
     .explains = {Anomaly::kSkippedProcessing, Anomaly::kWrongResult},
-    .observe = observe_pipeline_records_deleted};
+    .observe = observe_pipeline_records_deleted,
+    .needs_node_events = false};
 
 }  // namespace assize::checkers

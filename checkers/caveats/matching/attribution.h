@@ -21,6 +21,8 @@ public:
           sources_{run, trackers_, groups, offset_fetches} {}
 
     void add_to(Router& router) { trackers_.add_to(router); }
+    /// Takes an event that a real node has written to its log.
+    void on_logged(const sim::Event& event) { trackers_.node_failures.on_logged(event); }
 
     /// Lets each caveat search the run so far for causes of the `wanted` anomalies. The causes from
     /// earlier calls are kept, because they may no longer be visible. For example, a later election

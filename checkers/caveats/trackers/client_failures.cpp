@@ -42,6 +42,9 @@ void ClientFailures::on_event(const Events& event) {
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
         on_transaction(*changed);
     } else if (const auto* producer = event.as<model::ProducerFailed>()) {
+        // The Java producer reports the error of a whole batch only in this way.
+        if (healing.began && producer->error == "INVALID_TIMESTAMP")
+            with_invalid_timestamps.insert(client());
         if (producer->error != "INVALID_PRODUCER_ID_MAPPING") return;
         const bool has_expired = expired_ids_.erase(std::string(producer->transactional_id)) > 0;
         if (has_expired && healing.final_check_began) ++failures_after_expiry[client()];

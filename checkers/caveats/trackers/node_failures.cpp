@@ -19,6 +19,7 @@ void NodeFailures::on_event(const Events& event) {
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         node().has_log_twice = failed->has_duplicate_logs;
+        node().fails_on_corrupt_record = failed->has_corrupt_record;
         node().has_metadata_failed |= failed->concerns_metadata;
     } else if (event.as<model::BrokerFencingLearned>() ||
                event.as<model::ControlRequestHandled>()) {
@@ -35,11 +36,28 @@ void NodeFailures::on_event(const Events& event) {
         if (!partition || stopped->reason != "OFFSET_OUT_OF_RANGE") return;
         rejections_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
     } else if (event.as<sim::ProcessStarted>()) {
+        const bool has_run = nodes_.contains(std::string(trace_.name(event.emitter->process)));
         node() = {.had_log_twice = node().has_log_twice,
                   .last_failed_directory =
                       node().has_failed_again ? node().failed_directory : std::nullopt,
-                  .ever_had_failed_directory = node().ever_had_failed_directory};
+                  .ever_had_failed_directory = node().ever_had_failed_directory,
+                  .fails_on_corrupt_record = node().fails_on_corrupt_record,
+                  .has_restarted = has_run};
     }
+}
+
+void NodeFailures::on_logged(const sim::Event& event) {
+    if (Events::lists(event.kind)) return on_event(event);
+    const auto* leads = event.as<model::BecameLeader>();
+    if (!leads && !event.as<model::BecameFollower>()) return;
+    const std::string name(trace_.name(event.emitter->process));
+    Node& node = nodes_[name];
+    // A broker takes a role only after it has loaded all its logs.
+    node.had_log_twice = node.fails_on_corrupt_record = false;
+    const auto partition = partition_of(event);
+    if (!leads || !partition || !node.has_restarted || node.registered) return;
+    early_leaders_.push_back(
+        {name, std::string(trace_.name(*partition)), leads->start_offset.value(), event.id});
 }
 
 bool NodeFailures::is_replaced(const model::BrokerRegistered& own) const {

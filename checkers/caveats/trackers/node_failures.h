@@ -42,12 +42,24 @@ public:
         /// first failure of a directory.
         std::optional<std::string> last_failed_directory = {};
         bool ever_had_failed_directory = false;
+        /// True if a corrupt record made a start fail, and the node has had no replica since.
+        bool fails_on_corrupt_record = false;
+        bool has_restarted = false;
+    };
+    /// A restarted broker became the leader of a partition before it had registered.
+    struct EarlyLeader {
+        std::string node;
+        std::string partition;
+        std::int64_t log_end;
+        sim::EventId event;
     };
 
     /// Requires: `trace` outlives this object.
     explicit NodeFailures(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
+    /// Takes an event of any kind that a real node has written to its log.
+    void on_logged(const sim::Event& event);
 
     /// Returns the nodes by process name.
     const std::map<std::string, Node>& nodes() const { return nodes_; }
@@ -57,12 +69,15 @@ public:
     /// Returns, for each partition, the last leader epoch in which a follower rejected a fetched
     /// batch because the batch started below the follower's log end offset.
     const std::map<std::string, std::int32_t>& rejections() const { return rejections_; }
+    /// Only logged events add to this list, because a simulated broker registers first.
+    const std::vector<EarlyLeader>& early_leaders() const { return early_leaders_; }
 
 private:
     const sim::Trace& trace_;
     std::map<std::string, Node> nodes_;
     std::vector<model::BrokerRegistrationAccepted> accepted_;
     std::map<std::string, std::int32_t> rejections_;  // By partition.
+    std::vector<EarlyLeader> early_leaders_;
 };
 
 }  // namespace assize::checkers

@@ -17,6 +17,21 @@ void OutsideView::on_event(const Events& event) {
                               sent->producer_epoch.value_or(-1), sent->base_sequence.value_or(-1)});
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
         on_partition(*changed, event);
+        // We see a change only at the next poll of the metadata.
+        constexpr sim::Duration kUntilPoll = sim::Duration::seconds(1);
+        if (jump_of_controller && event.at > jump_of_controller->until_caught_up.from + kUntilPoll)
+            jump_of_controller.reset();
+    } else if (const auto* moved = event.as<model::ConsumerPositionSet>()) {
+        if (moved->reason == model::PositionReason::kReset && moved->position_after.value() > 0)
+            resets_above_zero.try_emplace({process, std::string(moved->partition)}, event.id);
+    } else if (const auto* jumped = event.as<sim::WallClockJumped>()) {
+        if (run_.processes().find(controller_).host != jumped->host) return;
+        if (jump_of_controller && event.at < jump_of_controller->until_caught_up.to) {
+            sim::Instant& caught_up = jump_of_controller->until_caught_up.to;
+            caught_up = caught_up - jumped->by;
+        } else if (jumped->by < sim::Duration::zero()) {
+            jump_of_controller = {controller_, event.id, {event.at, event.at - jumped->by}};
+        }
     } else if (const auto* lost = event.as<sim::HostLostPower>()) {
         on_disk_fault(lost->host, false, event.id);
     } else if (const auto* wiped = event.as<sim::HostWiped>()) {
@@ -28,6 +43,11 @@ void OutsideView::on_event(const Events& event) {
     } else if (const auto* send = event.as<model::SendInvoked>()) {
         timestamps_ms.emplace(event.id, sim::whole_ms(event.at.since_origin()) - send->age_ms);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {
+        const auto is_retention = [](std::string_view key) {
+            return key.find("retention.") != key.npos;
+        };
+        has_deleting_fault |=
+            fault->action == "delete_records" || std::ranges::any_of(fault->keys, is_retention);
         if (!sim::contains(fault->keys, "min.insync.replicas")) return;
         for (const NodeSetup& node : run_.setup().nodes) uninformed_.insert(node.name);
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
@@ -45,7 +65,11 @@ void OutsideView::on_event(const Events& event) {
         }
     } else {
         // A broker that restarts quickly can lead again without an election.
-        if (event.as<model::ControllerActivated>()) controller_changed_ = event.id;
+        if (event.as<model::ControllerActivated>()) {
+            controller_changed_ = event.id;
+            controller_ = process;
+            jump_of_controller.reset();
+        }
         for (auto& [name, partition] : partitions) note_leader(name, partition, event.id);
     }
 }

@@ -2,6 +2,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -15,11 +16,11 @@ namespace assize::checkers {
 /// Source: docs/internals/invariants.md#caveats-from-outside.
 class OutsideView {
 public:
-    using Events =
-        EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
-                sim::HostWiped, sim::ProcessStarted, model::FaultBegan, model::MessageSent,
-                model::MessageReceived, model::ProducerBatchSent, model::ConsumerRebalanceEnded,
-                model::CommittedOffsetFetched, model::SendInvoked>;
+    using Events = EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
+                           sim::HostWiped, sim::ProcessStarted, model::FaultBegan,
+                           model::MessageSent, model::MessageReceived, model::ProducerBatchSent,
+                           model::ConsumerRebalanceEnded, model::CommittedOffsetFetched,
+                           model::SendInvoked, model::ConsumerPositionSet, sim::WallClockJumped>;
 
     struct Attempt {
         sim::Instant at;
@@ -65,6 +66,13 @@ public:
         std::vector<Absence> absences;
     };
 
+    /// A backward jump of the active controller's clock.
+    struct ClockJump {
+        std::string controller;
+        sim::EventId event;
+        TimeSpan until_caught_up;
+    };
+
     /// Requires: `run` outlives this object, and receives each event first.
     explicit OutsideView(const RunState& run) : run_(run) {}
 
@@ -82,6 +90,12 @@ public:
     std::vector<LateCommit> late_commits;
     std::vector<Fetch> unstable_fetches;
     std::map<sim::EventId, std::string> marker_senders;  // By WriteTxnMarkers request.
+    /// The first reset of a position to an offset above 0, by the client and the partition.
+    std::map<std::pair<std::string, std::string>, sim::EventId> resets_above_zero;
+    /// True if the operator has deleted records, or has changed a setting of the retention.
+    bool has_deleting_fault = false;
+    /// Set only if no partition has changed since the jump, and the same controller is active.
+    std::optional<ClockJump> jump_of_controller;
 
 private:
     void on_message(const Events& event, const std::string& process);
@@ -105,6 +119,7 @@ private:
     std::map<std::pair<std::string, sim::HostId>, sim::EventId> last_fetches_;
     sim::HostId last_coordinator_{0};  // The sender of the last OffsetFetch response.
     sim::EventId controller_changed_{0};
+    std::string controller_;
     /// The brokers that have fetched no metadata since min.insync.replicas was changed.
     std::set<std::string> uninformed_;
 };

@@ -68,7 +68,7 @@ OutageCause why_no_response(const std::string& client, const std::string& broker
         if (!evidence.faults.separated(client, broker, span)) cause.text += " at first";
     } else if (const auto* absence = evidence.times.absence_of(broker, start)) {
         cause = cause_by(*absence);
-    } else if (evidence.faults.rejects(broker, span)) {
+    } else if (evidence.faults.hits("refuse", broker, span)) {
         cause.name(broker, broker + " refused new connections");
     }
     return cause;

@@ -56,8 +56,8 @@ void broker_session(Situation& run, const Outage& outage) {
         if (run.setup.has_zookeeper() || node.is_voter)
             longest = std::max(longest, session_timeout_at(node.name, run.setup));
     }
-    shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers", longest,
-            std::max(kLeast, beat * 3));
+    shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers",
+            outage.timeout.value_or(longest), std::max(kLeast, beat * 3));
 }
 
 void replica_lag(Situation& run, const Outage& outage) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,9 +18,10 @@ struct OutageCause {
     std::string setting = {};
     std::vector<std::string> processes = {};
     std::vector<sim::EventId> events = {};
+    std::optional<sim::Duration> timeout = {};
 
     OutageCause operator+(std::string_view more) const {
-        return {text + std::string(more), setting, processes, events};
+        return {text + std::string(more), setting, processes, events, timeout};
     }
     OutageCause fixed_by(std::string_view key) const {
         return {text, std::string(key), processes, events};
@@ -38,7 +40,9 @@ inline OutageCause cause_by(const RunTimes::Absence& absence) {
 /// Returns a cause whose text ends with the key and the value of the timeout that had to expire.
 inline OutageCause until_timeout(const OutageCause& start, std::string_view key,
                                  sim::Duration value) {
-    return start.fixed_by(key) + fmt::format(" {}={}", key, sim::whole_ms(value));
+    OutageCause cause = start.fixed_by(key) + fmt::format(" {}={}", key, sim::whole_ms(value));
+    cause.timeout = value;
+    return cause;
 }
 
 }  // namespace assize::checkers

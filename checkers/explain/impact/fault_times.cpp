@@ -29,7 +29,8 @@ void FaultTimes::on_event(const Events& event) {
         faults_.insert_or_assign(began->fault,
                                  Fault{{event.at, lasts ? sim::Instant::never() : event.at},
                                        blocks ? began->sides : decltype(began->sides)(),
-                                       names_in(began->action == "refuse" ? began->targets : "")});
+                                       std::string(began->action),
+                                       names_in(began->targets)});
         std::istringstream ring(began->action == "ring" ? began->arguments : "");
         for (std::string name; ring >> name;) faults_.at(began->fault).ring.push_back(name);
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
@@ -55,9 +56,9 @@ bool FaultTimes::separated(const std::string& one, const std::string& other, Tim
     });
 }
 
-bool FaultTimes::rejects(const std::string& node, TimeSpan span) const {
+bool FaultTimes::hits(std::string_view action, const std::string& process, TimeSpan span) const {
     return std::ranges::any_of(faults_, [&](const auto& each) {
-        return each.second.rejecting.contains(node) &&
+        return each.second.action == action && each.second.targets.contains(process) &&
                overlap(each.second.span, span) * 2 >= span.length();
     });
 }

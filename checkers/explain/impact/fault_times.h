@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/core/event_of.h"
@@ -34,8 +35,9 @@ public:
     /// Returns true if a fault let no traffic pass between two processes, in one direction or in
     /// both, for at least half of the span.
     bool separated(const std::string& one, const std::string& other, TimeSpan span) const;
-    /// Returns true if a fault made a node refuse connections for at least half of the span.
-    bool rejects(const std::string& node, TimeSpan span) const;
+    /// Returns true if a fault with this action, such as "refuse", had the process as a target for
+    /// at least half of the span.
+    bool hits(std::string_view action, const std::string& process, TimeSpan span) const;
     /// Returns the first time in `span` at which a fault was active, or Instant::never().
     sim::Instant first_active(TimeSpan span) const;
     /// Returns the start of a send whose event is at `at`. The time that the record seems to have
@@ -53,7 +55,8 @@ private:
     struct Fault {
         TimeSpan span;
         std::vector<std::vector<std::string>> sides;  // Empty unless the fault blocks all traffic.
-        std::set<std::string, std::less<>> rejecting;
+        std::string action;
+        std::set<std::string, std::less<>> targets;
         std::vector<std::string> ring = {};  // Each of these reaches only its two neighbours.
     };
 

@@ -75,11 +75,11 @@ public:
 private:
     void add(OutageKind kind, std::string subject, TimeSpan span, std::string what,
              OutageCause cause, std::string partition, sim::Duration listed_above) {
-        found_.push_back(
-            {{kind, std::move(subject), span, std::move(what), std::move(cause.text),
-              std::move(cause.setting), 1, std::move(cause.processes), std::move(cause.events)},
-             std::move(partition),
-             listed_above});
+        found_.push_back({{kind, std::move(subject), span, std::move(what), std::move(cause.text),
+                           std::move(cause.setting), 1, std::move(cause.processes),
+                           std::move(cause.events), cause.timeout},
+                          std::move(partition),
+                          listed_above});
     }
 
     bool is_mostly(OutageKind kind, std::string_view subject, TimeSpan span) const {
@@ -266,6 +266,24 @@ private:
 
     OutageCause why_no_leader(const Outages::Partition& partition, const ReplicationKeys& keys,
                               TimeSpan span) const {
+        const auto next = partition.elected.upper_bound(span.to);
+        if (next == partition.elected.begin()) return why_none_was_elected(partition, keys, span);
+        const std::string elected = setup_.node_name(std::prev(next)->second);
+        const TimeSpan late{std::prev(next)->first, span.to};
+        if (late.from < span.from || late.length() <= kNoticedWait ||
+            times.absence_of(elected, late) || is_mostly(Kind::kNoController, "", late))
+            return why_none_was_elected(partition, keys, span);
+        OutageCause cause = why_none_was_elected(partition, keys, {span.from, late.from});
+        cause.text += fmt::format("; then {} was elected, but did not take over for {} ms{}",
+                                  elected, sim::whole_ms(late.length()),
+                                  faults.hits("stall_thread", elected, late)
+                                      ? ", while one of its threads was stalled"
+                                      : "");
+        return cause;
+    }
+
+    OutageCause why_none_was_elected(const Outages::Partition& partition,
+                                     const ReplicationKeys& keys, TimeSpan span) const {
         const Outages::State& state = partition.state_at(span.from);
         const std::string leader = setup_.node_name(state.leader);
         OutageCause cause = missing_at_begin({state.leader}, span, leader);
@@ -293,8 +311,14 @@ private:
         if (!has_successor)
             return cause.fixed_by(keys.replicas) + ", and no other in-sync replica was running" +
                    rejoin;
-        if (was_absent && span.length() > kNoticedWait && is_within_session(span, session))
-            return until_session_ends(cause + ", and a leader is replaced only after", session);
+        if (was_absent && span.length() > kNoticedWait && is_within_session(span, session)) {
+            return until_session_ends(
+                cause + (times.waited_for_old_session(leader, span)
+                             ? ", and after its restart it could not register until its old "
+                               "session had expired, after"
+                             : ", and a leader is replaced only after"),
+                session);
+        }
         const bool is_renewed = ends_with_renewed_session(leader, span);
         if (!is_renewed && !is_mostly(Kind::kNoController, "", span)) return cause;
         cause.text += ", and no controller could elect another leader";

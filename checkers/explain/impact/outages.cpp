@@ -44,7 +44,7 @@ void Outages::on_event(const Events& event) {
     if (event.as<model::BatchAppended>() || event.as<model::HighWatermarkMoved>()) {
         on_log(event);
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
-        on(*leads, event, event.emitter->process);
+        on_leader(*leads, event);
     } else if (event.as<model::IsrCommitted>() || event.as<model::MinIsrChanged>()) {
         on_isr(event);
     } else if (event.as<model::BecameFollower>() || event.as<model::ReplicaStopped>()) {
@@ -56,6 +56,9 @@ void Outages::on_event(const Events& event) {
                              changed->leader_epoch);
         }
         if (!run_.setup().sees_nodes) on_view(*changed, event);
+        Partition* partition = find(event, changed->topic_id);
+        if (partition && changed->leader && changed->leader_elected)
+            partition->elected[event.at] = *changed->leader;
     } else if (const auto* fencing = event.as<model::BrokerFencingChanged>()) {
         const bool is_timeout = fencing->fenced && !fencing->in_controlled_shutdown;
         if (is_timeout && faults_.is_before_faults(event.id)) is_unstable_ = true;
@@ -91,33 +94,61 @@ void Outages::on_view(const model::PartitionChanged& payload, const sim::Event& 
     const ProcessHistory::Process& leader =
         run_.processes().find(payload.leader ? run_.setup().node_name(*payload.leader) : "");
     if (leader.alive) {
-        on({.broker = model::BrokerId(*payload.leader),
-            .topic_id = payload.topic_id,
-            .leader_epoch = model::LeaderEpoch(payload.leader_epoch),
-            .partition_epoch = model::PartitionEpoch(payload.partition_epoch),
-            .start_offset = model::Offset(0),
-            .replicas = {},
-            .isr = {},
-            .min_isr = 0},
-           event, *leader.id);
+        begin_epoch({.broker = model::BrokerId(*payload.leader),
+                     .topic_id = payload.topic_id,
+                     .leader_epoch = model::LeaderEpoch(payload.leader_epoch),
+                     .partition_epoch = model::PartitionEpoch(payload.partition_epoch),
+                     .start_offset = model::Offset(0),
+                     .replicas = {},
+                     .isr = {},
+                     .min_isr = 0},
+                    event, *leader.id);
     }
     Partition* partition = find(event, payload.topic_id);
     if (!partition) return;
+    const LoggedLeader* logged = sim::lookup(logged_leaders_, partition->name);
+    // A former leader that still runs goes on leading for a while, which no poll shows.
+    partition->awaits_log = leader.alive && !runs_any(partition->leaders) && logged &&
+                            logged->topic_id == payload.topic_id &&
+                            logged->epoch < payload.leader_epoch && logged->process != *leader.id;
     partition->leaders.clear();
     if (leader.alive) {
-        partition->leaders.insert(*leader.id);
+        if (!partition->awaits_log) partition->leaders.insert(*leader.id);
         partition->states.push_back(
             {event.at, *payload.leader, payload.replicas, payload.isr, payload.min_isr});
     }
     update(*partition);
 }
 
-void Outages::on(const model::BecameLeader& payload, const sim::Event& event,
-                 sim::ProcessId process) {
+void Outages::on_leader(const model::BecameLeader& payload, const Events& event) {
+    const sim::ProcessId process = event.emitter->process;
+    const std::int32_t epoch = payload.leader_epoch.value();
+    Partition* partition = nullptr;
+    if (run_.setup().sees_nodes) {
+        partition = begin_epoch(payload, event, process);
+    } else if (const auto name = led_partition_of(event)) {
+        const LoggedLeader own{std::string(payload.topic_id), epoch, process};
+        LoggedLeader& logged =
+            logged_leaders_.try_emplace(std::string(run_.trace().name(*name)), own).first->second;
+        if (logged.topic_id != own.topic_id || logged.epoch < epoch) logged = own;
+        partition = find(event, payload.topic_id);
+        if (!partition || !partition->awaits_log || partition->last_leader != process) return;
+        partition->awaits_log = false;
+        // A logged event does not advance the time of `run_`.
+        partition->without_leader.set(false, event.at);
+        partition->states.back().led_until = sim::Instant::never();
+    }
+    if (!partition) return;
+    partition->leaders.insert(process);
+    update(*partition);
+}
+
+Outages::Partition* Outages::begin_epoch(const model::BecameLeader& payload,
+                                         const sim::Event& event, sim::ProcessId process) {
     Partition* partition = find(event, payload.topic_id);
     if (!partition) {
         const auto name = led_partition_of(event);
-        if (!name) return;
+        if (!name) return nullptr;
         // The topic is new, or was recreated with the same name.
         partition = &partitions_[*name];
         partition->name = run_.trace().name(*name);
@@ -145,8 +176,7 @@ void Outages::on(const model::BecameLeader& payload, const sim::Event& event,
                                      numbers_of_brokers(payload.replicas),
                                      numbers_of_brokers(payload.isr), payload.min_isr});
     }
-    partition->leaders.insert(process);
-    update(*partition);
+    return partition;
 }
 
 /// Records a change of a partition's ISR or min.insync.replicas. Reports from replaced leaders are

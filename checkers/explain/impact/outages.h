@@ -29,7 +29,9 @@ inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 ///
 /// A partition has a leader while a running process considers itself the leader. After the leader
 /// crashes, the partition therefore has no leader, although the controller may take seconds to
-/// notice. If the events of the nodes are not visible, the controller's view is used instead.
+/// notice. If the events of the nodes are not visible, the controller's view is used instead. A
+/// new leader then counts only after its log says that it leads, provided that the log of an
+/// earlier leader has said so.
 ///
 /// Similarly, the cluster has an active controller while a running process considers itself active.
 /// The controller also needs a majority of the voters, or a leader of the ZooKeeper ensemble.
@@ -90,6 +92,9 @@ public:
         std::map<sim::Instant, std::set<std::int32_t>> slow_followers = {};
         std::int64_t elections = 0;
         std::int64_t unclean_elections = 0;
+        /// The brokers that a controller chose as new leaders, by the time of its decision.
+        std::map<sim::Instant, std::int32_t> elected = {};
+        bool awaits_log = false;  // The log of `last_leader` does not say yet that it leads.
 
         const State& state_at(sim::Instant at) const;
     };
@@ -169,9 +174,18 @@ private:
         TimeSpan span;
     };
 
+    /// The highest epoch in which a node's log says that the node leads a partition.
+    struct LoggedLeader {
+        std::string topic_id;
+        std::int32_t epoch;
+        sim::ProcessId process;
+    };
+
     void note_existence(const std::string& partition, std::string_view topic_id);
     Partition* find(const sim::Event& event, std::string_view topic_id);
-    void on(const model::BecameLeader& payload, const sim::Event& event, sim::ProcessId process);
+    Partition* begin_epoch(const model::BecameLeader& payload, const sim::Event& event,
+                           sim::ProcessId process);
+    void on_leader(const model::BecameLeader& payload, const Events& event);
     void on_view(const model::PartitionChanged& payload, const sim::Event& event);
     void on_isr(const Events& event);
     void on_log(const Events& event);
@@ -187,6 +201,7 @@ private:
     const FaultTimes& faults_;
     std::map<sim::NameId, Partition> partitions_;
     std::map<std::string, std::vector<Existence>, std::less<>> existences_;  // By partition.
+    std::map<std::string, LoggedLeader, std::less<>> logged_leaders_;        // By partition.
     std::set<sim::ProcessId> controllers_;
     std::set<sim::ProcessId> ensemble_leaders_;
     /// The processes that became the active controller, by time.

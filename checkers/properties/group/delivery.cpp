@@ -46,8 +46,11 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
 }
 
 /// Clients do not see a coordinator remove an offset. A missing offset has expired, rather than
-/// been lost, if the group did not commit for the partition within the retention time.
-void settle_expiry(Incident& incident, const GroupPartition& history, sim::Duration retention) {
+/// been lost, if the group did not commit for the partition within the retention time. In a classic
+/// group, the partition must also have had no owner for that time.
+/// Source: ClassicGroup.offsetExpirationCondition and ConsumerGroup.offsetExpirationCondition.
+void settle_expiry(Incident& incident, const GroupPartition& history, const RunState& run) {
+    const sim::Duration retention = run.setup().cluster.offsets_retention;
     if (incident.kind != CauseKind::kOffsetLost && incident.kind != CauseKind::kNoOffset) return;
     const auto next = std::ranges::find(history.stretches, incident.began, &Stretch::began);
     if (next == history.stretches.end() || next->set_by() != model::PositionReason::kReset) return;
@@ -56,6 +59,23 @@ void settle_expiry(Incident& incident, const GroupPartition& history, sim::Durat
         if (each.ok() && each.ended < incident.began) last = &each;
     }
     if (!last || next->turn->at - last->began_at < retention) return;
+    const ConsumerSetup* member =
+        run.setup().consumer(run.ledger().read_spans().reader_name(last->reader));
+    const bool is_classic = !member || !member->membership || member->membership->is_classic;
+    // A member that has lost its partition may have been removed long before it noticed. We assume
+    // that, unless a fault can have destroyed the commit.
+    const bool has_lost_data = std::ranges::any_of(run.setup().nodes, [&](const NodeSetup& node) {
+        const ProcessHistory::Process& process = run.processes().find(node.name);
+        return process.lost_power_at || process.had_disk_fault;
+    });
+    sim::Instant unowned_since = last->began_at;
+    bool was_unowned = false;
+    for (const Stretch& each : std::ranges::subrange(history.stretches.begin(), next + 1)) {
+        if (each.turn) was_unowned |= each.turn->at - unowned_since >= retention;
+        if (each.read_span->end == state::ReadSpanEnd::kLost && !has_lost_data) continue;
+        unowned_since = std::max(unowned_since, std::min(each.read_span->over_at, run.now()));
+    }
+    if (is_classic && !was_unowned) return;
     incident.expired = last;
     if (incident.kind == CauseKind::kOffsetLost) incident.kind = CauseKind::kOffsetExpired;
 }
@@ -309,8 +329,7 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
             CHECKER_ASSERT(each.first <= each.last, "an incident has a range of offsets");
-            if (!run.setup().sees_nodes)
-                settle_expiry(each, history, run.setup().cluster.offsets_retention);
+            if (!run.setup().sees_nodes) settle_expiry(each, history, run);
             if (!part.pipeline) {
                 settle(each, run, ledger_);
             } else if (!is_by_position(each)) {

@@ -230,6 +230,7 @@ struct ReadSpan {
     };
     std::vector<Turn> turns = {};
     sim::EventId over = kNoEvent;
+    sim::Instant over_at = sim::Instant::never();
     ReadSpanEnd end = ReadSpanEnd::kNone;
 
     // The next three fields are set only if the span contains a final read, which is the read of

@@ -82,6 +82,7 @@ void ReadSpans::on(const model::PartitionRevoked& payload, const sim::Event& eve
     ReadSpan* read_span = read_span_of(event, partitions_.of(payload.partition));
     if (!read_span || read_span->over != kNoEvent) return;
     read_span->over = event.id;
+    read_span->over_at = event.at;
     read_span->end = payload.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked;
 }
 
@@ -147,6 +148,7 @@ void ReadSpans::on(const sim::ProcessDied& payload, const sim::Event& event) {
         number = kNoNumber;
         if (read_span.over != kNoEvent) continue;
         read_span.over = event.id;
+        read_span.over_at = event.at;
         read_span.end = in_order ? ReadSpanEnd::kStopped : ReadSpanEnd::kDied;
     }
 }
@@ -184,6 +186,7 @@ ReadSpan& ReadSpans::begin(const sim::Event& event, std::uint32_t reader, std::u
         "the current read span is of its reader and partition");
     if (now != kNoNumber && all_[now].over == kNoEvent) {
         all_[now].over = event.id;
+        all_[now].over_at = event.at;
         all_[now].end = ReadSpanEnd::kAssigned;
     }
     now = static_cast<std::uint32_t>(all_.size());

@@ -29,7 +29,7 @@ void add_log(Command& command) {
                    "Start at this time, such as 2.9s. A number without a unit is in ms");
     command.option("--to", "TIME", options.to, "Stop at this time");
     command.flag("--changed", options.changed,
-                 "Show only the events that changed the state of a process");
+                 "Leave out the events that changed nothing, such as heartbeats and empty fetches");
     CLI::Option* event = command.parser->add_option_function<std::string>(
         "--event", [&options](const std::string& id) { options.event = id; },
         "Show one event in detail, with its causes. Write its id without the #");

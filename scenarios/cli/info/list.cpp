@@ -235,7 +235,8 @@ void add_caveats(reports::Document& document, const Json&) {
         document.heading(fmt::format("{} ({}; {})", each->id, to_string(each->kind),
                                      kGrounds[static_cast<std::size_t>(each->evidence)]));
         document.paragraph(fmt::format("{}.", each->summary));
-        document.code("Example", fmt::format("assize run {}", each->scenario));
+        document.code("Example", fmt::format("assize run {}{}", each->scenario,
+                                             each->needs_real_nodes ? " --on kafka:4.4.0" : ""));
     }
 }
 
@@ -250,6 +251,7 @@ Json caveats_json() {
                        {"versions", each->versions},
                        {"workaround", each->workaround_in_words()},
                        {"scenario", each->scenario}});
+        if (each->needs_real_nodes) all.back()["needs_real_nodes"] = true;
         if (each->cause_in) all.back()["cause_in"] = to_string(*each->cause_in);
         if (!each->client_does.empty()) all.back()["client_does"] = each->client_does;
     }

@@ -1,6 +1,7 @@
 // Kafka's consumer, as a client of a simulated application.
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "model/events/client.h"
 #include "model/events/group_client.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
+#include "model/wire/messages/heartbeat.h"
 #include "model/wire/messages/join_group.h"
 #include "model/wire/messages/offset_commit.h"
 #include "scenarios/kafka/clients/client_jvm.h"
@@ -117,6 +119,8 @@ private:
     std::string member_;
     bool is_rebalancing_ = false;
     bool is_closing_ = false;
+    /// Lets a response find out whether this consumer still exists.
+    const std::shared_ptr<JavaConsumer*> self_ = std::make_shared<JavaConsumer*>(this);
     CommitTrigger trigger_ = CommitTrigger::kAuto;  // The kind of the last commit.
     std::int64_t commits_ = 0;
     DriverLink link_;
@@ -302,6 +306,17 @@ OnResponse JavaConsumer::on_request(model::BrokerId, const RequestFrame& seen) {
     if (const auto beat = seen.as<wire::ConsumerGroupHeartbeatRequest>();
         beat && beat->member_epoch == 0)
         begin_rebalance("the member joins its group");
+    // The consumer commits before it sends JoinGroup, and that commit belongs to the rebalance.
+    if (const auto beat = seen.as<wire::HeartbeatRequest>()) {
+        return [self = std::weak_ptr(self_),
+                generation = beat->generation_id](const ResponseFrame& frame) {
+            const auto response = frame.as<wire::HeartbeatResponse>();
+            const auto consumer = self.lock();
+            if (response && response->error_code == ErrorCode::kRebalanceInProgress && consumer &&
+                (*consumer)->generation_ == generation)
+                (*consumer)->begin_rebalance("group is already rebalancing");
+        };
+    }
     const auto request = seen.as<wire::OffsetCommitRequest>();
     if (!request) return {};
     Committed offsets;

@@ -1,8 +1,11 @@
 #include "scenarios/kafka/inside/logged_events.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <sstream>
+#include <utility>
 
 #include "model/events.h"
 #include "reports/words/sentences.h"
@@ -29,6 +32,10 @@ void LoggedEvents::emit(const auto& event, std::string_view kind, const std::str
     trace_.emit(
         now_, *emitter_, event,
         {.changed = sim::Changed::kYes, .subjects = {{kind, trace_.intern(name), begin, end}}});
+}
+
+void LoggedEvents::emit(const auto& event) {
+    trace_.emit(now_, *emitter_, event, {.changed = sim::Changed::kYes});
 }
 
 void LoggedEvents::take(std::string_view line, sim::Instant now, sim::Emitter emitter) {
@@ -68,7 +75,18 @@ void LoggedEvents::take(std::string_view line, sim::Instant now, sim::Emitter em
         {"] Completed rollback of ongoing transaction for transactionalId * due to timeout*",
          {0},
          &Self::on_transaction_timeout},
+        {"] Incarnation * of broker * is now STARTING*", {0}, &Self::on_incarnation},
+        {"] Successfully registered broker * with broker epoch *", {1}, &Self::on_registered},
+        {"] Unable to register broker * because the controller returned error * (*",
+         {1},
+         &Self::on_registration_failed},
+        {"] Registering a new incarnation of broker *. Previous * new incarnation ID is *. * epoch "
+         "will become *",
+         {0, 2, 4},
+         &Self::on_registration_accepted},
+        {"] Stopping serving replicas in dir * *", {0}, &Self::on_failed_directory},
     };
+    note_fatal_error(line);
     now_ = now;
     emitter_ = emitter;
     for (const auto& [pattern, fields, take] : kMessages) {
@@ -134,7 +152,7 @@ void LoggedEvents::on_fencing(const Fields& fields) {
     const model::BrokerFencingChanged fenced{
         node_, kNotLogged,        kNotLogged,  std::atoi(fields[0].c_str()), kNotLogged, true,
         false, "session_expired", std::nullopt};
-    trace_.emit(now_, *emitter_, fenced, {.changed = sim::Changed::kYes});
+    emit(fenced);
 }
 
 void LoggedEvents::on_coordinator(const Fields& fields) {
@@ -142,8 +160,7 @@ void LoggedEvents::on_coordinator(const Fields& fields) {
     const model::CoordinatorLoaded loaded{fields[0], std::atoi(fields[1].c_str()), kNotLogged,
                                           kNotLogged, kNotLogged};
     // The first coordinator has no group to load.
-    if (loaded.coordinator_epoch > 0)
-        trace_.emit(now_, *emitter_, loaded, {.changed = sim::Changed::kYes});
+    if (loaded.coordinator_epoch > 0) emit(loaded);
 }
 
 void LoggedEvents::on_member_timeout(const Fields& fields) {
@@ -158,7 +175,45 @@ void LoggedEvents::on_transaction_timeout(const Fields& fields) {
         kNotLogged, "Ongoing",  "CompleteAbort",
         "",         kNotLogged, model::kTransactionTimeoutReason,
         kNotLogged};
-    trace_.emit(now_, *emitter_, aborted, {.changed = sim::Changed::kYes});
+    emit(aborted);
+}
+
+void LoggedEvents::on_registered(const Fields& fields) {
+    emit(model::BrokerRegistered{node_, incarnation_, std::nullopt, std::atoll(fields[0].c_str())});
+}
+
+void LoggedEvents::on_registration_failed(const Fields& fields) {
+    emit(model::BrokerRegistrationFailed{node_, incarnation_, fields[0]});
+}
+
+void LoggedEvents::on_registration_accepted(const Fields& fields) {
+    emit(model::BrokerRegistrationAccepted{
+        node_, kNotLogged, kNotLogged, std::atoi(fields[0].c_str()), std::atoll(fields[2].c_str()),
+        fields[1], std::nullopt, true});
+}
+
+void LoggedEvents::on_failed_directory(const Fields& fields) {
+    // The start of the path belongs to this machine, and must stay out of the trace.
+    const std::string path = fields[0].substr(std::min(fields[0].rfind('/'), fields[0].size()));
+    emit(model::LogDirectoryFailed{node_, path, "access", "io"});
+}
+
+/// The exception follows the message on a line of its own.
+void LoggedEvents::note_fatal_error(std::string_view line) {
+    if (follows_failed_start_) {
+        has_duplicate_logs_ = line.find(": Duplicate log directories") != line.npos;
+        has_corrupt_record_ = line.find(".CorruptRecordException: ") != line.npos;
+    }
+    follows_failed_start_ = line.find("fatal fault: Error starting LogManager") != line.npos;
+}
+
+model::NodeFailed LoggedEvents::failure_of_exit(int status) {
+    model::NodeFailed failed{node_, fmt::format("exit status {}", status)};
+    failed.has_duplicate_logs = std::exchange(has_duplicate_logs_, false);
+    failed.has_corrupt_record = std::exchange(has_corrupt_record_, false);
+    if (failed.has_duplicate_logs) failed.why = "one log in two directories";
+    if (failed.has_corrupt_record) failed.why = "a corrupt record in a log at the start";
+    return failed;
 }
 
 }  // namespace assize::scenarios::real

@@ -7,16 +7,17 @@
 #include <string_view>
 #include <vector>
 
+#include "model/events/broker.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios::real {
 
-/// Turns the INFO lines of a real node's log into the events that a simulated node would emit: a
+/// Turns the lines of a real node's log into the events that a simulated node would emit: a
 /// new role or ISR of a replica, a truncation, the fencing of a broker, a new group coordinator,
-/// and the timeout of a member or a transaction. Source: the messages of Kafka 3.6 to 4.4. See
-/// docs/internals/real-kafka.md#observing-the-nodes. Departs: A number that the line does not have
-/// is -1, and such a list is empty. A truncation is reported only after a change of role, because
-/// only that line has the old log end.
+/// a registration, a failed log directory, and the timeout of a member or a transaction. Source:
+/// the messages of Kafka 3.6 to 4.4. See docs/internals/real-kafka.md#observing-the-nodes. Departs:
+/// A number that the line does not have is -1, and such a list is empty. A truncation is reported
+/// only after a change of role, because only that line has the old log end.
 class LoggedEvents {
 public:
     /// Requires: The trace outlives this object.
@@ -26,6 +27,8 @@ public:
     void take(std::string_view line, sim::Instant now, sim::Emitter emitter);
 
     bool knows_replicas() const { return !replicas_.empty(); }
+    /// Returns the event for an exit with an error, and forgets the fatal error that it names.
+    model::NodeFailed failure_of_exit(int status);
 
 private:
     using Fields = std::vector<std::string>;
@@ -45,6 +48,13 @@ private:
     void on_coordinator(const Fields& fields);
     void on_member_timeout(const Fields& fields);
     void on_transaction_timeout(const Fields& fields);
+    void on_incarnation(const Fields& fields) { incarnation_ = fields[0]; }
+    void on_registered(const Fields& fields);
+    void on_registration_failed(const Fields& fields);
+    void on_registration_accepted(const Fields& fields);
+    void on_failed_directory(const Fields& fields);
+    void note_fatal_error(std::string_view line);
+    void emit(const auto& event);
     void emit(const auto& event, std::string_view kind, const std::string& name, std::int64_t begin,
               std::int64_t end);
 
@@ -53,6 +63,10 @@ private:
     sim::Instant now_ = sim::Instant::origin();
     std::optional<sim::Emitter> emitter_;
     std::map<std::string, Replica> replicas_;  // By partition.
+    std::string incarnation_;
+    bool follows_failed_start_ = false;  // The last line said that the logs could not be loaded.
+    bool has_duplicate_logs_ = false;
+    bool has_corrupt_record_ = false;
 };
 
 }  // namespace assize::scenarios::real

@@ -257,7 +257,8 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
     for (const BrokerFile::Property& each : broker_file.properties) {
         const SourceLocation location{.option = ++option};
         // Hide the values of unknown keys. They have no effect, and may be the secrets of a plugin.
-        const bool is_unknown = !find_key(model::config::Scope::kBroker, each.key) &&
+        const bool is_unknown = !sim::contains(permissions().settings, each.key) &&
+                                !find_key(model::config::Scope::kBroker, each.key) &&
                                 !model::config::find_listener_key(each.key) &&
                                 !model::config::reason_retired(each.key);
         const std::string key = is_unknown && may_be_secret(each.key, each.value)

@@ -16,6 +16,7 @@
 #include "model/rpc/server.h"
 #include "model/wire/messages/fetch.h"
 #include "model/wire/messages/produce.h"
+#include "reports/words/sentences.h"
 #include "scenarios/plan/faults/api_errors.h"
 #include "scenarios/plan/faults/message_faults.h"
 #include "scenarios/plan/quantity_text.h"
@@ -362,8 +363,8 @@ FaultDescription description_of(const fault::Message& message, const Names& from
     if (message.transactional_id) what += " of " + *message.transactional_id;
     if (message.topic) what += " for " + *message.topic;
     if (message.partition) what += " for " + *message.partition;
-    if (!from.empty()) what += " from " + in_words(from);
-    if (!to.empty()) what += " to " + in_words(to);
+    if (!from.empty()) what += " from " + reports::listed(from);
+    if (!to.empty()) what += " to " + reports::listed(to);
     if (message.by != sim::Duration::zero()) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
     if (message.chance) what += ", with a chance of " + to_words(*message.chance);

@@ -201,6 +201,12 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, supervisor::C
         is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
     if (!caveat.empty()) {
         if (const auto error = check_caveat_id(caveat)) return sim::Failure(bad_input(*error));
+        if (const auto* known = checkers::find_caveat(caveat); known->needs_real_nodes) {
+            return sim::Failure(bad_input(
+                fmt::format("the model does not have {}, so there is no simulated run to confirm. "
+                            "In Assize's repository, run: assize run {} --on kafka:4.4.0",
+                            caveat, known->scenario)));
+        }
         choice.path = plan_for_caveat(caveat, common);
     }
     TRY(confine_run_folder(choice.path).map_error(bad_input));

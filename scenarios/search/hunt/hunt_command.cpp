@@ -251,7 +251,9 @@ void print_head(const HuntSettings& settings, const HuntOptions& options,
 }
 
 HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& options) {
-    HuntResult result{.seed = options.seed, .parts = {{options.command, options.shard}}};
+    HuntResult result{
+        .seed = options.seed,
+        .parts = {{with_hunt_options(options.command, options.corpus_option), options.shard}}};
     if (!settings.command.empty()) result.sessions.emplace();
     return result;
 }

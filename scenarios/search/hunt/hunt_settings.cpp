@@ -275,6 +275,8 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     // the durations of the faults, so the same seed with another budget gives different plans.
     if (!settings.command.empty() && !settings.budget.empty())
         command += " --budget " + reports::for_shell(settings.budget);
+    // Some applications cannot run twice at the same time.
+    if (!settings.command.empty() && settings.workers == "1") command += " -j1";
     return command + policy_options(settings.caveats, settings.strict) +
            given_permission_options() + application_words(settings);
 }

@@ -234,6 +234,7 @@ class Report(unittest.TestCase):
         self.open("losing", shows_diagram=False)
         self.assertIn("assize run scenarios/rolling_crash.toml --seed 41",
                       self.text("#reproduction"))
+        self.assertRegex(self.text("#reproduction"), r"assize replay \S+ --allow-jars=kafka")
         button = self.browser.find_element(By.CSS_SELECTOR, ".command button")
         button.click()
         self.wait_until("it is copied", lambda: button.text == "copied")

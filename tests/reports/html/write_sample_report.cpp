@@ -83,6 +83,7 @@ bool write_report(const std::string& which, const std::filesystem::path& path, i
     if (which == "torn") return write(path, html_report(torn_run(), torn_events(), kPlan));
     RunSummary run = which == "quiet" ? quiet_run() : losing_run(sends);
     run.title = "A title with </script><script>document.title = 'broken'</script> in it";
+    run.permissions = " --allow-jars=kafka";
     return write(path, html_report(run, losing_events(sends), kPlan));
 }
 

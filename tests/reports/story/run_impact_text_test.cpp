@@ -31,11 +31,10 @@ TEST(SeenByClients, is_one_sentence_when_nothing_went_wrong) {
 TEST(SeenByClients, says_that_it_counts_only_the_requests_of_real_producers) {
     checkers::Verdict verdict{.properties = {}, .run_impact = {.sent = 9}};
     verdict.clients.emplace();
-    EXPECT_THAT(seen_by_clients(verdict, ""),
-                ElementsAre("No send that reached the cluster failed."));
+    EXPECT_THAT(seen_by_clients(verdict, ""), ElementsAre("No send that left a producer failed."));
     verdict.run_impact.failed = {{"INVALID_RECORD", 5}};
     EXPECT_THAT(seen_by_clients(verdict, ""),
-                ElementsAre("5 of 9 sends that reached the cluster failed with INVALID_RECORD."));
+                ElementsAre("5 of 9 sends that left a producer failed with INVALID_RECORD."));
 }
 
 TEST(SeenByClients, names_the_errors_of_sends_and_the_records_that_were_written_nevertheless) {

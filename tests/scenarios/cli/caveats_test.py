@@ -30,7 +30,8 @@ class WithProgram(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.program = PROGRAM
-        self.catalogue = {each["id"]: each for each in self.json("list caveats", HELD)}
+        self.catalogue = {each["id"]: each for each in self.json("list caveats", HELD)
+                          if not each.get("needs_real_nodes")}
 
     def start(self, line: str):
         if line.startswith("run "):  # These tests do not read what further runs would add.

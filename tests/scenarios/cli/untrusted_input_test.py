@@ -90,6 +90,16 @@ class Scenarios(HostileFolder):
         verdict = json.loads(self.read("out/latest/verdict.json"))
         self.assize(verdict["reproduce"].removeprefix("assize "))
 
+    def test_an_unknown_setting_keeps_its_value_only_if_the_command_line_names_it(self):
+        self.write("in/s.toml", SCENARIO)
+        self.write("in/server.properties", "num.partitions=1\nmy.flag=true\n")
+        line = "run in/s.toml --broker-config in/server.properties"
+        self.assize(line)
+        self.assertIn('"my.flag" = "[hidden]"', self.read("out/latest/plan.toml"))
+        self.assize(line + " --allow-setting my.flag")
+        self.assertIn('"my.flag" = "true"', self.read("out/latest/plan.toml"))
+        self.assize("replay out/latest --allow-setting my.flag")
+
     def test_a_real_node_loads_a_class_only_if_the_command_line_names_the_setting(self):
         self.write("in/s.toml", SCENARIO.replace(
             "brokers = 1", 'brokers = 1, config = { "metric.reporters" = "a.Reporter" }'))

@@ -95,7 +95,9 @@ std::string test_name(std::string_view id) {
 
 std::vector<std::string_view> caveat_ids() {
     std::vector<std::string_view> ids;
-    for (const Caveat* caveat : checkers::caveat_catalogue()) ids.push_back(caveat->info.id);
+    for (const Caveat* caveat : checkers::caveat_catalogue()) {
+        if (!caveat->info.needs_real_nodes) ids.push_back(caveat->info.id);
+    }
     return ids;
 }
 

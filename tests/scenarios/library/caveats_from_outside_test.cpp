@@ -40,13 +40,16 @@ const std::set<std::string_view> kRecognisedFromOutside{
     "first-batch-overtaken",
     "heartbeat-interval-above-session-timeout",
     "internal-topic-needs-more-brokers",
+    "late-broker-registration",
     "late-offset-commit",
     "leadership-returns-in-flight",
+    "log-in-two-directories",
     "more-than-five-batches",
     "node-cannot-start",
     "offset-fetch-below-high-watermark",
     "offsets-removed",
     "offsets-reset",
+    "pipeline-records-deleted",
     "poison-record",
     "processing-exceeds-poll-interval",
     "processing-exceeds-transaction-timeout",
@@ -93,7 +96,8 @@ bool names_caveat(const checkers::Verdict& verdict, std::string_view id) {
 TEST(CaveatsFromOutside, are_the_listed_ones) {
     std::set<std::string_view> declared;
     for (const checkers::Caveat* caveat : checkers::caveat_catalogue()) {
-        if (!caveat->needs_node_events) declared.insert(caveat->info.id);
+        if (!caveat->needs_node_events && !caveat->info.needs_real_nodes)
+            declared.insert(caveat->info.id);
     }
     EXPECT_EQ(declared, kRecognisedFromOutside);
 }
@@ -276,6 +280,14 @@ TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {
     };
     EXPECT_EQ(cause_in("offset_expiry"), "offset_expired");
     EXPECT_EQ(cause_in("offsets_topic_power_loss"), "offset_lost");
+}
+
+TEST(CaveatsFromOutside, call_an_old_offset_lost_if_its_partition_always_had_an_owner) {
+    const std::vector<std::string> settings{R"(cluster.config."offsets.retention.minutes"=1)",
+                                            "producer.0.records=20", "phases.warm_up=80s"};
+    const Scenario scenario = read_library_file("offsets_topic_power_loss", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    EXPECT_EQ(verdict.groups.at(0).causes.at(0).kind, "offset_lost");
 }
 
 TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {

@@ -246,6 +246,36 @@ class Causes(ExplanationTest):
     def test_a_dead_producer_does_not_miss_its_coordinator(self):
         self.assertNotIn("had no transaction coordinator", self.explain("dead_producer", NO_RERUNS))
 
+    def test_the_final_read_is_no_consumer_of_deleted_records(self):
+        said = self.explain("retention_overtakes_consumer", NO_RERUNS)
+        skipped = re.match(r"SKIPPED: (\d+) ", said)[1]
+        self.assertIn(f"removed {skipped} records that no consumer had read", said)
+
+    def test_a_cluster_that_is_stuck_for_a_known_cause_comes_before_its_undecided_group(self):
+        said = self.explain_faults(
+            '{ at = "2s", for = "1s", wipe = "coordinator(g)" }, '
+            '{ at = "3s", for = "1s", crash = "consumer-1" }', NO_RERUNS,
+            "--set=cluster.config.offsets.topic.replication.factor=1")
+        self.assertRegex(said, "^STUCK: the cluster did not recover.* The exit code is 2")
+
+    def test_an_election_that_no_quorum_has_committed_is_no_cause(self):
+        self.assertNotIn("was elected", self.explain("quorum_stays_down", NO_RERUNS))
+
+    def test_from_outside_the_offset_of_a_paused_member_can_expire(self):
+        said = self.explain_faults(
+            '{ at = "3s", for = "85s", pause = "consumer-1" }', NO_RERUNS, "--clients-only",
+            "--set=producer.0.records=4", "--set=phases.faults=100s",
+            "--set=consumer.0.config.session.timeout.ms=6000",
+            "--set=cluster.config.offsets.retention.minutes=1",
+            "--set=cluster.config.offsets.retention.check.interval.ms=5000")
+        self.assertIn("had expired", said)
+
+    def test_a_fault_of_messages_lists_its_senders(self):
+        said = self.explain_faults(
+            '{ at = "2s", for = "20s", message = { from = ["brokers"], api = "Produce", '
+            'side = "response", fate = "drop" } }', NO_RERUNS)
+        self.assertIn("from broker-1, broker-2 and broker-3", said)
+
     def test_a_retention_that_an_operator_has_lowered_gets_no_advice_for_the_old_value(self):
         said = self.explain_faults(
             '{ at = "6s", for = "20s", shut_down = "consumer-1" }, { at = "7s", for = "15s", '
@@ -373,6 +403,15 @@ class Advice(ExplanationTest):
         self.assertIn("Tested with this seed: writes stop for 10 s instead of 24 s.", said)
         self.assertNotIn("Set broker.session.timeout.ms", said)
         self.assert_advice_gives_its_result()
+
+    def test_the_present_timeout_is_that_of_the_active_controller(self):
+        timeouts = [f"--set=cluster.nodes.controller-10{number}.config.broker.session.timeout.ms="
+                    f"{15 + 5 * number}000" for number in (1, 2, 3)]
+        said = self.explain_faults('{ at = "2s", for = "35s", crash = "broker-1" }', NO_RERUNS,
+                                   *timeouts)
+        cause = re.search(r"only after broker.session.timeout.ms=(\d+)", said)[1]
+        self.assertNotEqual(cause, "30000")
+        self.assertIn(f"on the controllers (it is {cause} now)", said)
 
     def test_changes_are_combined_if_one_is_not_enough(self):
         self.explain("one_replica_one_controller")

@@ -65,6 +65,11 @@ class AppHuntTest(ServeTest):
         self.assertEqual(done.returncode, 65)
         self.assertIn("assize hunt SCENARIO -- COMMAND", done.stderr)
 
+    def test_a_hunt_with_one_session_at_a_time_is_repeated_like_that(self):
+        arguments = self.arguments("at-least-once", "--runs", "1", "--", *SENDER, "a")
+        arguments[arguments.index("-j") + 1] = "1"
+        self.assertRegex(assize(*arguments).stdout, r"Reproduce:  assize hunt .* -j1 ")
+
     def test_a_hunt_that_holds_says_what_it_tried_and_keeps_no_session(self):
         done, result = self.hunt(0, "at-least-once", "--runs", "4", "--", *SENDER, *"abcdef")
         self.assertEqual(result["endings"], {"held": 4})

@@ -43,6 +43,53 @@ TEST(Outages, a_partition_has_no_leader_from_the_crash_on_until_another_leads) {
     EXPECT_EQ(run_impact.elections, 1);
 }
 
+/// Broker 2 is elected 2 s after the crash of the leader, and takes over after `delay`.
+Outage outage_with_late_leader(bool sees_nodes, sim::Duration delay) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.sees_nodes = sees_nodes;
+    setup.cluster.session_timeout = 2_s;
+    ScriptedTrial trial(setup);
+    trial.begin();
+    trial.fault();
+    trial.crash("broker-1");
+    trial.wait(2_s);
+    trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2, 3}});
+    trial.wait(delay);
+    trial.lead(2, 1, {2, 3});
+    trial.wait(5_s);
+    return trial.finish().run_impact.cluster_outages.at(0);
+}
+
+TEST(Outages, a_leader_that_takes_over_late_is_a_part_of_the_cause) {
+    const std::string first =
+        "broker-1 was down (crashed), and a leader is replaced only after "
+        "broker.session.timeout.ms=2000";
+    for (const bool sees_nodes : {true, false}) {
+        const Outage late = outage_with_late_leader(sees_nodes, 4_s);
+        EXPECT_EQ(late.length(), 6_s);
+        EXPECT_EQ(late.cause,
+                  first + "; then broker-2 was elected, but did not take over for 4000 ms");
+        EXPECT_EQ(outage_with_late_leader(sees_nodes, 10_ms).cause, first);
+    }
+}
+
+TEST(Outages, a_leader_that_is_back_at_once_waits_for_its_old_session) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.sees_nodes = false;
+    setup.cluster.session_timeout = 2_s;
+    ScriptedTrial trial(setup);
+    trial.begin();
+    trial.fault();
+    trial.crash("broker-1");
+    trial.wait(500_ms);
+    trial.start("broker-1");
+    trial.tell("broker-1", model::BrokerRegistrationFailed{1, "", "DUPLICATE_BROKER_REGISTRATION"});
+    trial.wait(1500_ms);
+    trial.elect(2, 1, {2, 3});
+    EXPECT_THAT(trial.finish().run_impact.cluster_outages.at(0).cause,
+                ::testing::HasSubstr("it could not register until its old session had expired"));
+}
+
 TEST(Outages, a_paused_leader_is_none_and_an_outage_may_last_to_the_end) {
     ScriptedTrial trial;
     trial.begin();

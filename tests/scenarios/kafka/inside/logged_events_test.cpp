@@ -22,6 +22,8 @@ protected:
         return log_.size() == before ? "" : reports::Describer(log_).line(before);
     }
 
+    model::NodeFailed exit() { return events_.failure_of_exit(1); }
+
 private:
     void on_event(const sim::Event& event) override { add_event(log_, event, simulation_.trace()); }
 
@@ -56,6 +58,39 @@ TEST_F(LoggedEventsTest, a_truncation_starts_at_the_log_end_of_the_new_follower)
              "epoch 1 and high watermark 383. Current leader is 1. Previous leader None"),
         "");
     EXPECT_EQ(take(truncation), "truncated t-0 from @494 to @418");
+}
+
+TEST_F(LoggedEventsTest, registrations_and_failed_directories_are_events) {
+    EXPECT_EQ(take("[BrokerLifecycleManager id=2] Incarnation D3OP of broker 2 in cluster c is now "
+                   "STARTING."),
+              "");
+    EXPECT_EQ(take("[BrokerLifecycleManager id=2] Unable to register broker 2 because the "
+                   "controller returned error DUPLICATE_BROKER_REGISTRATION"),
+              "could not register: DUPLICATE_BROKER_REGISTRATION");
+    EXPECT_EQ(
+        take("[BrokerLifecycleManager id=2] Successfully registered broker 2 with broker epoch 78"),
+        "is registered, broker epoch 78");
+    EXPECT_THAT(take("[QuorumController id=2] Registering a new incarnation of broker 1. Previous "
+                     "incarnation ID was itKA; new incarnation ID is D3OP. Generated 0 record(s) "
+                     "to clean up previous incarnations. Broker epoch will become 78."),
+                ::testing::HasSubstr("78"));
+    EXPECT_THAT(
+        take("[ReplicaManager broker=2] Stopping serving replicas in dir /srv/2/data-a with "
+             "uuid Some(AAAg) because the log directory has failed."),
+        ::testing::StartsWith("log directory /data-a is offline"));
+}
+
+TEST_F(LoggedEventsTest, an_exit_names_only_the_error_that_made_the_start_fail) {
+    const std::string corrupt = "org.apache.kafka.common.errors.CorruptRecordException: Found";
+    take(corrupt);
+    EXPECT_FALSE(exit().has_corrupt_record);
+    take("Encountered fatal fault: Error starting LogManager");
+    take(corrupt);
+    EXPECT_TRUE(exit().has_corrupt_record);
+    EXPECT_FALSE(exit().has_corrupt_record);
+    take("Encountered fatal fault: Error starting LogManager");
+    take("java.lang.IllegalStateException: Duplicate log directories for t-0 are found in both");
+    EXPECT_TRUE(exit().has_duplicate_logs);
 }
 
 TEST_F(LoggedEventsTest, timeouts_are_events_and_other_lines_are_not) {

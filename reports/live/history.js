@@ -107,6 +107,9 @@ function drawLivePlot(plot, title, names, ofTrace, options, lineCount) {
   const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(sinceZero).map(seconds),
                 series: Object.fromEntries(labels.map((label, i) =>
                   [label, {color: color(LINE_COLORS[i]), strokePattern: LINE_DASHES[i]}]))};
+  // Without a visible value, Dygraphs takes a range from 0, which has no logarithm.
+  data.logscale = Boolean(options.logscale) && rows.some(([time, ...values]) =>
+    time >= data.dateWindow[0] && values.some((value) => value > 0));
   if (graphs.has(plot)) {
     graphs.get(plot).graph.resize();
     graphs.get(plot).graph.updateOptions({...data, file: rows});

@@ -13,7 +13,7 @@ foreach(name IN ITEMS audit confirm java_clients junit real_hunt real_nodes real
                        ENVIRONMENT "PYTHONPATH=${modules}")
 endforeach()
 
-foreach(name IN ITEMS kafka_features known_causes stalls)
+foreach(name IN ITEMS kafka_features stalls)
   assize_script_test(peers_${name} SCRIPT ${name}_test.py LABEL peers ARGUMENTS
                      $<TARGET_FILE:assize>)
   set_tests_properties(peers_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)

@@ -68,14 +68,27 @@ class RealHuntTest(unittest.TestCase):
     def test_a_broker_that_cannot_start_is_not_said_to_have_shut_down(self):
         text = self.first_expected_run("no_start_after_power_loss")
         self.assertRegex(text, r"Error starting LogManager .*CorruptRecordException")
-        self.assertIn("exit status 1", text)
+        self.assertIn("The cause is the known Kafka bug no-start-after-power-loss.", text)
         self.assertNotIn("(shut down)", text)
 
     def test_a_restarted_coordinator_makes_its_replica_differ(self):
         text = self.first_expected_run("restarted_coordinator_writes")
         self.assertRegex(text, r"^VIOLATED: .* have different records from leader epoch 0")
-        # The run also has an outage, but its remedy is not known to help against the violation.
-        self.assertIn("knows no setting that helps", text)
+        self.assertIn("do not cover this case (restarted-coordinator-writes)", text)
+        self.assertIn("Keep session.timeout.ms well above", text)
+
+    def test_a_controller_whose_clock_jumps_back_is_a_known_cause(self):
+        self.assertIn("do not cover this case (clock-jump)",
+                      self.first_expected_run("controller_clock_jumps_back"))
+
+    def test_a_java_producer_whose_clock_jumps_ahead_is_a_known_cause(self):
+        done = subprocess.run(
+            [PROGRAM, "run", "exactly_once_pipeline", "--clients=java:4.4.0", "--json",
+             '--set=fault=[{at="1s",clock_jump={target="accounting-1",by="2h"}}]'],
+            cwd=self.enterContext(tempfile.TemporaryDirectory()), capture_output=True, text=True,
+            check=False)
+        self.assertIn("clock-jump", [each.get("caveat")
+                                     for each in json.loads(done.stdout)["properties"]])
 
     def test_a_failure_of_warm_jvms_is_repeated_on_cold_ones(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))

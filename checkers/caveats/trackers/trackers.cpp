@@ -21,6 +21,7 @@ void Trackers::add_to(Router& router) {
     }
     if (run.setup().has_zookeeper()) {
         router.add(uncached_partitions);
+        router.add(incomplete_topics);
         router.add(recreated_replicas);
         router.add(blocked_registrations);
         router.add(late_metadata_updates);

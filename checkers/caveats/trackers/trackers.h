@@ -3,6 +3,7 @@
 #include "checkers/caveats/trackers/blocked_registrations.h"
 #include "checkers/caveats/trackers/client_failures.h"
 #include "checkers/caveats/trackers/damaged_messages.h"
+#include "checkers/caveats/trackers/incomplete_topics.h"
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
@@ -43,6 +44,7 @@ struct Trackers {
     ClientFailures client_failures{run};
     MetadataResponses metadata_responses = {};
     LeaderHints leader_hints = {};
+    IncompleteTopics incomplete_topics = {};
     StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};

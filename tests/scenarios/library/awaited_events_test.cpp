@@ -36,11 +36,16 @@ using EventNames = std::set<std::string, std::less<>>;
 const EventNames kOnlyOutsideHunts{
     // Only a real application under `assize serve` has these.
     "app_accepted",
+    "app_command_ended",
     "app_ended",
     "app_line_damaged",
+    "app_listed",
     "app_processed",
     "app_signalled",
+    "record_content_read",
     "record_identified",
+    "service_connection_lost",
+    "service_message",
     // No plan can ask for this. Only the request of a real admin client causes it.
     "broker_unregistered",
 };

@@ -292,6 +292,7 @@ const std::vector<Pairing> kPairings{
     {"marker-compacted-before-copy", kDuring, {kStuckGroup}},
     {"marker-skipped-without-leader", kAfter, {kDirtyRead, kSkip}, 4_s},
     {"markers-skipped-at-failover", kAfter, {kSkip}},
+    {"metadata-lacks-partitions", kAfter, {kSkip}},
     {"more-than-five-batches", kAfter, {kDuplicate}},
     {"node-cannot-start", kAfter, {kSkip}},
     {"offset-fetch-below-high-watermark", kAfter, {kSkip}},

@@ -210,10 +210,12 @@ void add_members_for_lag(std::vector<Advice>& advice, const std::string& group,
 void add_takeover(std::vector<Advice>& advice, Situation run, const Outage& outage) {
     if (outage.kind != OutageKind::kDeadMember || outage.length() <= kOrdinaryFailover) return;
     // A second member repeats or skips records after a crash just as the first one does. It would
-    // seem to prevent that whenever it takes the partitions away from the target of the fault.
+    // seem to prevent that whenever it takes the partitions away from the target of the fault. So
+    // it is proposed only if the outage is the worse problem.
     const GroupSummary* group =
         sim::find_by(run.verdict.groups, outage.subject, &GroupSummary::group);
-    if (!group || group->causes.empty()) add_members(advice, outage.subject, 2, run.setup);
+    if (!group || group->causes.empty() || lead_of(run.verdict).kind == Lead::Kind::kOutage)
+        add_members(advice, outage.subject, 2, run.setup);
     const auto members = members_of(outage.subject, run.setup);
     if (members.empty()) return;
     const bool is_classic =

@@ -413,6 +413,10 @@ class Advice(ExplanationTest):
         self.assertNotEqual(cause, "30000")
         self.assertIn(f"on the controllers (it is {cause} now)", said)
 
+    def test_a_long_outage_with_a_duplicate_gets_a_second_member(self):
+        (self.folder / "s.toml").write_text(scenario_of(129) + HARMLESS_FAULT)
+        self.assertRegex(self.explain("s.toml"), "^OUTAGE.* duplicated.* with 2 members")
+
     def test_changes_are_combined_if_one_is_not_enough(self):
         self.explain("one_replica_one_controller")
         first, second = self.verdict["advice"][:2]

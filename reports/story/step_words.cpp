@@ -77,6 +77,8 @@ constexpr StepWords kStepSentences[] = {
     {model::BecameLeader::kName, "",
      "{who} becomes the leader of {of} in epoch {leader_epoch}. Its log ends at offset "
      "{start_offset:last}"},
+    {model::IsrChangeProposed::kName, "",
+     "{who} asks to change the ISR of {of} to {proposed:nodes}"},
     {model::IsrCommitted::kName, "", "the ISR of {of} changes to {isr:nodes}", kMinor},
     {model::PartitionChanged::kName, "leader=none",
      "the controller finds no leader for {of}[. It waits for {elr:nodes}]"},

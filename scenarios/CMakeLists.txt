@@ -62,7 +62,10 @@ add_custom_command(
           "${PROJECT_SOURCE_DIR}/cmake/sum_of_files.cmake"
   DEPENDS ${supervisor}
   VERBATIM)
-target_sources(assize_scenarios PRIVATE "${sum}")
+# As a source of the library, the file would wait for all libraries that it links, and so for the
+# units that `./assize run` does not need.
+add_custom_target(assize_sum_of_supervisor DEPENDS "${sum}")
+add_dependencies(assize_scenarios assize_sum_of_supervisor)
 
 # `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/internals/adr/0020).
 assize_unit(assize_scenarios batch NOT_FOR_RUN search/batch kafka testing plan/format/fault_json.cpp

@@ -51,6 +51,13 @@ class RunProgram(unittest.TestCase):
         self.assertEqual(answer["code"], USAGE)
         self.assertIn(b"a run with real processes needs the whole program", answer["stderr"])
 
+    def test_the_small_program_does_not_wait_for_the_other_units(self):
+        build = SMALL.parents[1]
+        commands = subprocess.check_output(["ninja", "-C", build, "-t", "commands", "assize-run"])
+        units = set(re.findall(rb"-o (\S+/units/\S+)", commands))
+        self.assertTrue(units)
+        self.assertEqual({unit for unit in units if b"/not_for_run/" in unit}, set())
+
     def test_the_small_program_has_no_other_command(self):
         commands = re.findall(rb"(?m)^  ([a-z]+)  ", effects(SMALL, "--help")["stdout"])
         self.assertEqual(commands, [b"run"])

@@ -248,6 +248,7 @@ void CheckerSet::on_event(const sim::Event& event) {
 /// Takes the events that a real node writes to its log. They explain a violation or a wait, but no
 /// checker gets them, because a log is incomplete.
 void CheckerSet::on_logged(const sim::Event& event) {
+    clock_.on_event(event);
     const auto* removed = event.as<model::GroupMemberRemoved>();
     const auto* changed = event.as<model::TransactionStateChanged>();
     if (event.as<model::BecameLeader>() || event.as<model::LogTruncated>())

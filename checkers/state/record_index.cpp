@@ -118,6 +118,10 @@ void RecordIndex::enter_deliveries() {
 void RecordIndex::enter_delivery(std::uint32_t read_span, const Delivery& delivery) {
     const std::uint32_t partition = read_spans_.all()[read_span].partition;
     OffsetRow row = offsets_[partition].get(delivery.offset);
+    if (!row.was_consumed && !read_spans_.all()[read_span].is_final()) {
+        row.was_consumed = true;
+        if (row.send.known()) offsets_[partition].set(delivery.offset, row);
+    }
     if (row.send == delivery.send) return;
     update_location(delivery.send, partition, delivery.offset, [&](RecordLocation& at) {
         if (at.delivered == kNoEvent || delivery.event < at.delivered)

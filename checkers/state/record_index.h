@@ -77,7 +77,8 @@ struct OffsetRow {
     bool compacted_elsewhere = false;
     /// True if the record's transaction had a committed abort marker, and the marker was lost.
     bool aborted_before_loss = false;
-    std::uint16_t unused = 0;  // Replaces padding, which PackedVector does not allow.
+    bool was_consumed = false;  // True if a reader other than the final read got this offset.
+    std::uint8_t unused = 0;    // Replaces padding, which PackedVector does not allow.
 
     void operator&() const = delete;
     /// Returns true if a fetch may have omitted the record, although the record is in the log at

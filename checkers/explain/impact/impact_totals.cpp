@@ -362,11 +362,8 @@ std::string_view limit_of(state::WrittenBatches::DeletedBy by) {
 
 /// Returns true if the record was readable, but no consumer read it. The final read does not count.
 bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
-    if (row.written == kNoNumber) return false;
-    if (row.seen == kNoEvent ? row.fate != OffsetFate::kDeleted
-                             : !ledger.read_spans().all()[row.read_span].is_final())
-        return false;
-    if (row.compacted_elsewhere) return false;
+    if (row.written == kNoNumber || row.was_consumed || row.compacted_elsewhere) return false;
+    if (row.seen == kNoEvent && row.fate != OffsetFate::kDeleted) return false;
     const state::WrittenBatch& batch = ledger.logs().written()[row.written];
     return batch.by_client && batch.committed != kNoEvent &&
            ledger.logs().fate_of(batch) != state::TransactionFate::kAborted;
@@ -437,19 +434,11 @@ std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
     const auto& logs = ledger.logs().partitions();
     for (std::uint32_t i = 0; i < record_index.partitions() && i < logs.size(); ++i) {
         if (logs[i].deletions.empty()) continue;
-        // A row names only its first reader, and a consumer can start after the final read.
-        std::set<std::int64_t> read_later;
-        bool has_consumer = false, is_later = false;
-        for (const state::ReadSpan& span : ledger.read_spans().all()) {
-            if (span.partition != i) continue;
-            is_later |= span.is_final();
-            has_consumer |= !span.is_final();
-            if (!is_later || span.is_final()) continue;
-            for (const state::Delivery& each : span.deliveries) read_later.insert(each.offset);
-        }
+        const bool has_consumer = std::ranges::any_of(
+            ledger.read_spans().all(),
+            [&](const auto& span) { return span.partition == i && !span.is_final(); });
         record_index.offsets(i).for_each([&](std::int64_t offset, const OffsetRow& row) {
-            if (!is_unread(ledger, row) || read_later.contains(offset)) return;
-            if (row.seen != kNoEvent && !has_consumer) return;
+            if (!is_unread(ledger, row) || (row.seen != kNoEvent && !has_consumer)) return;
             if (const state::WrittenBatches::Deletion* deletion = logs[i].deletion_of(offset)) {
                 records[deletion->by] += 1;
             }

@@ -267,11 +267,12 @@ private:
     OutageCause why_no_leader(const Outages::Partition& partition, const ReplicationKeys& keys,
                               TimeSpan span) const {
         const auto next = partition.elected.upper_bound(span.to);
-        if (next == partition.elected.begin()) return why_none_was_elected(partition, keys, span);
-        const std::string elected = setup_.node_name(std::prev(next)->second);
-        const TimeSpan late{std::prev(next)->first, span.to};
-        if (late.from < span.from || late.length() <= kNoticedWait ||
-            times.absence_of(elected, late) || is_mostly(Kind::kNoController, "", late))
+        const bool was_elected =
+            next != partition.elected.begin() && std::prev(next)->first >= span.from;
+        const std::string elected = was_elected ? setup_.node_name(std::prev(next)->second) : "";
+        const TimeSpan late{was_elected ? std::prev(next)->first : span.to, span.to};
+        if (late.length() <= kNoticedWait || times.absence_of(elected, late) ||
+            is_mostly(Kind::kNoController, "", late))
             return why_none_was_elected(partition, keys, span);
         OutageCause cause = why_none_was_elected(partition, keys, {span.from, late.from});
         cause.text += fmt::format("; then {} was elected, but did not take over for {} ms{}",

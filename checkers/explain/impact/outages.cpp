@@ -134,8 +134,6 @@ void Outages::on_leader(const model::BecameLeader& payload, const Events& event)
         partition = find(event, payload.topic_id);
         if (!partition || !partition->awaits_log || partition->last_leader != process) return;
         partition->awaits_log = false;
-        // A logged event does not advance the time of `run_`.
-        partition->without_leader.set(false, event.at);
         partition->states.back().led_until = sim::Instant::never();
     }
     if (!partition) return;

@@ -7,6 +7,18 @@
 
 namespace assize::checkers::state {
 
+namespace {
+
+/// Ends the read span, unless it has ended already.
+void end_span(ReadSpan& read_span, ReadSpanEnd how, const sim::Event& event) {
+    if (read_span.over != kNoEvent) return;
+    read_span.over = event.id;
+    read_span.over_at = event.at;
+    read_span.end = how;
+}
+
+}  // namespace
+
 void ReadSpans::on(const model::ReaderAssigned& payload, const sim::Event& event) {
     if (!event.emitter) return;
     const std::uint32_t reader = readers_.of(trace_.name(event.emitter->process));
@@ -80,10 +92,8 @@ void ReadSpans::on(const model::PartitionAssigned& payload, const sim::Event& ev
 /// `current_`, because the application may still process records that it has already received.
 void ReadSpans::on(const model::PartitionRevoked& payload, const sim::Event& event) {
     ReadSpan* read_span = read_span_of(event, partitions_.of(payload.partition));
-    if (!read_span || read_span->over != kNoEvent) return;
-    read_span->over = event.id;
-    read_span->over_at = event.at;
-    read_span->end = payload.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked;
+    if (read_span)
+        end_span(*read_span, payload.lost ? ReadSpanEnd::kLost : ReadSpanEnd::kRevoked, event);
 }
 
 void ReadSpans::on(const model::RecordProcessed& payload, const sim::Event& event) {
@@ -144,12 +154,8 @@ void ReadSpans::on(const sim::ProcessDied& payload, const sim::Event& event) {
     const bool in_order = payload.death == sim::Death::kReturned;
     for (std::uint32_t& number : current_[reader]) {
         if (number == kNoNumber) continue;
-        ReadSpan& read_span = all_[number];
+        end_span(all_[number], in_order ? ReadSpanEnd::kStopped : ReadSpanEnd::kDied, event);
         number = kNoNumber;
-        if (read_span.over != kNoEvent) continue;
-        read_span.over = event.id;
-        read_span.over_at = event.at;
-        read_span.end = in_order ? ReadSpanEnd::kStopped : ReadSpanEnd::kDied;
     }
 }
 
@@ -184,11 +190,7 @@ ReadSpan& ReadSpans::begin(const sim::Event& event, std::uint32_t reader, std::u
     CHECKER_ASSERT(
         now == kNoNumber || (all_[now].reader == reader && all_[now].partition == partition),
         "the current read span is of its reader and partition");
-    if (now != kNoNumber && all_[now].over == kNoEvent) {
-        all_[now].over = event.id;
-        all_[now].over_at = event.at;
-        all_[now].end = ReadSpanEnd::kAssigned;
-    }
+    if (now != kNoNumber) end_span(all_[now], ReadSpanEnd::kAssigned, event);
     now = static_cast<std::uint32_t>(all_.size());
     return all_.emplace_back(ReadSpan{.reader = reader,
                                       .partition = partition,

@@ -47,7 +47,8 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
 
 /// Clients do not see a coordinator remove an offset. A missing offset has expired, rather than
 /// been lost, if the group did not commit for the partition within the retention time. In a classic
-/// group, the partition must also have had no owner for that time.
+/// group, the partition must also have had no owner for that time. With the new protocol, a moment
+/// without subscribers is enough, so we require that time only if a fault may have lost the commit.
 /// Source: ClassicGroup.offsetExpirationCondition and ConsumerGroup.offsetExpirationCondition.
 void settle_expiry(Incident& incident, const GroupPartition& history, const RunState& run) {
     const sim::Duration retention = run.setup().cluster.offsets_retention;
@@ -75,7 +76,7 @@ void settle_expiry(Incident& incident, const GroupPartition& history, const RunS
         if (each.read_span->end == state::ReadSpanEnd::kLost && !has_lost_data) continue;
         unowned_since = std::max(unowned_since, std::min(each.read_span->over_at, run.now()));
     }
-    if (is_classic && !was_unowned) return;
+    if (!was_unowned && (is_classic || has_lost_data)) return;
     incident.expired = last;
     if (incident.kind == CauseKind::kOffsetLost) incident.kind = CauseKind::kOffsetExpired;
 }

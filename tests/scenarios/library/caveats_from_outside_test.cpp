@@ -283,11 +283,16 @@ TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {
 }
 
 TEST(CaveatsFromOutside, call_an_old_offset_lost_if_its_partition_always_had_an_owner) {
-    const std::vector<std::string> settings{R"(cluster.config."offsets.retention.minutes"=1)",
-                                            "producer.0.records=20", "phases.warm_up=80s"};
-    const Scenario scenario = read_library_file("offsets_topic_power_loss", settings);
-    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
-    EXPECT_EQ(verdict.groups.at(0).causes.at(0).kind, "offset_lost");
+    for (const std::string protocol : {"classic", "consumer"}) {
+        const std::vector<std::string> settings{
+            R"(cluster.config."offsets.retention.minutes"=1)", "producer.0.records=20",
+            "phases.warm_up=80s",
+            R"(consumer.0.config={"request.timeout.ms"=3000,"group.protocol"=")" + protocol +
+                "\"}"};
+        const Scenario scenario = read_library_file("offsets_topic_power_loss", settings);
+        const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+        EXPECT_EQ(verdict.groups.at(0).causes.at(0).kind, "offset_lost") << protocol;
+    }
 }
 
 TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {

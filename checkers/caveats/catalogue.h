@@ -29,15 +29,15 @@ extern const Caveat kAccessRejected, kAcksZeroReconnects, kAddressUnreachable, k
     kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
-    kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kReplacedCoordinatorResponds,
-    kReplacedCoordinatorVerifiesWrite, kResetToLatest, kRestartUnnoticed,
-    kRestartedCoordinatorWrites, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
-    kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
-    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound,
-    kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
-    kTransactionTimeoutAboveMaximum, kTransactionalIdExpired, kTransactionalIdShared,
-    kTruncationIntoCompactedGap, kUncleanLeaderElection, kUpgradeForgetsOwnedPartitions,
-    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kRemovedReplicaStaysInIsr,
+    kReplacedCoordinatorResponds, kReplacedCoordinatorVerifiesWrite, kResetToLatest,
+    kRestartUnnoticed, kRestartedCoordinatorWrites, kSessionTimeoutOutOfRange,
+    kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
+    kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
+    kStaticMemberSkipsSecondRound, kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped,
+    kTopicRecreated, kTransactionTimeoutAboveMaximum, kTransactionalIdExpired,
+    kTransactionalIdShared, kTruncationIntoCompactedGap, kUncleanLeaderElection,
+    kUpgradeForgetsOwnedPartitions, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

@@ -149,6 +149,34 @@ public:
         trace_.emit(now_, std::nullopt, event, about);
     }
 
+    // --- Messages.
+
+    struct Response {
+        std::string_view sender;
+        std::string_view receiver;
+        std::string_view api;
+        sim::MessageId id;
+    };
+    Response send_response(std::string_view sender, std::string_view receiver, std::string_view api,
+                           std::optional<std::string_view> error = std::nullopt) {
+        const Response response{sender, receiver, api, sim::MessageId(++messages_)};
+        trace_.emit(
+            now_, emitter(sender),
+            model::MessageSent{api, model::MessageSide::kResponse, host(receiver), 1, 100, error},
+            {.changed = sim::Changed::kNo, .message = response.id});
+        return response;
+    }
+    void receive(const Response& response) {
+        trace_.emit(now_, emitter(response.receiver),
+                    model::MessageReceived{response.api, model::MessageSide::kResponse,
+                                           host(response.sender), 1, 100},
+                    {.changed = sim::Changed::kNo, .message = response.id});
+    }
+    /// A response is sent and received.
+    void respond(std::string_view sender, std::string_view receiver, std::string_view api) {
+        receive(send_response(sender, receiver, api));
+    }
+
     // --- Processes and hosts.
 
     void start(std::string_view process) { tell(process, sim::ProcessStarted{host(process)}); }
@@ -188,6 +216,7 @@ protected:
     sim::Trace trace_;
     std::string partition_ = kPartition;  // The current partition.
     std::string topic_id_ = kTopicId;     // The id of its topic.
+    std::uint64_t messages_ = 0;
 
 private:
     sim::Duration step_;

@@ -12,14 +12,13 @@ namespace {
 /// to look for another leader.
 std::optional<sim::EventId> redirection_at_end(const Observation& seen,
                                                const state::ReadSpan& read_span) {
-    const auto& all = seen.trackers().client_failures.redirections;
     const auto host =
         seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
-    const auto own = host ? all.find(*host) : all.end();
-    if (own == all.end()) return std::nullopt;
-    const auto next = std::ranges::upper_bound(own->second, read_span.deliveries.back().event);
-    if (next == own->second.end() || *next > read_span.over) return std::nullopt;
-    return *next;
+    const auto& all = seen.trackers().responses.of(host).redirections;
+    const auto next = std::ranges::upper_bound(all, read_span.deliveries.back().event, {},
+                                               &ReceivedResponses::Redirection::sent);
+    if (next == all.end() || next->sent > read_span.over) return std::nullopt;
+    return next->sent;
 }
 
 /// After a leader change, a consumer must validate its position (KIP-320). Returns the event at

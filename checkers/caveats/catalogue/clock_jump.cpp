@@ -134,7 +134,7 @@ void add_lingering_controller(Observation& seen) {
             seen.run().now() - process.starts.back() < kTimeToRegister)
             continue;
         waiting.push_back(name);
-        is_one_rejected |= node.has_restarted && !node.registered;
+        is_one_rejected |= process.has_restarted() && !node.registered;
     }
     if (!is_one_rejected) return;
     const Cause cause{jump->event,

@@ -151,6 +151,17 @@ void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span,
              {.partition = name, .client = ledger.read_spans().reader_name(span.reader)}, *cause);
 }
 
+/// Returns true if the sender of the response had a replica of the `old` partition, and none of the
+/// `recreated` one yet. A broker can learn of the deletion long after the new topic has a leader.
+bool is_from_old_replica(const Observation& seen, const ReceivedResponses::Redirection& response,
+                         const PartitionShadow& old, const PartitionShadow& recreated) {
+    return std::ranges::any_of(old.replicas, [&](const auto& entry) {
+        const ReplicaShadow* next = recreated.find(entry.first);
+        return seen.processes().node(entry.first).process == response.sender &&
+               (!next || next->loaded_at > response.sent);
+    });
+}
+
 /// The response to a fetch from the old topic can arrive after the metadata of the new one. If it
 /// names a leader, the consumer takes that leader's epoch for the new topic too. It then ignores
 /// all metadata as stale, and the brokers reject its epoch.
@@ -159,22 +170,22 @@ void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
     const state::Ledger& ledger = seen.ledger();
     const std::string& name = ledger.partition_name(span.partition);
     const std::string& reader = ledger.read_spans().reader_name(span.reader);
-    const auto& log = ledger.logs().at(span.partition);
+    // A consumer that is stuck from the start has no read span in the new topic.
+    const auto& log = ledger.logs().at(ledger.find_partition(name));
+    if (log.before == state::kNoNumber || span.over != state::kNoEvent) return;
     const auto& old = ledger.logs().at(log.before);
-    const auto host = seen.processes().find(reader).host;
-    const auto* own = host ? sim::lookup(seen.trackers().leader_hints.hosts(), *host) : nullptr;
+    const auto& own = seen.trackers().responses.of(seen.processes().find(reader).host);
     const auto healed = seen.run().healing().ended;
-    if (!own || !healed || own->unknown_epoch < *healed || !old.topic_deletion() ||
-        !old.history->latest || !log.history->latest ||
-        old.history->latest->epoch <= log.history->latest->epoch)
+    if (!healed || own.unknown_epoch < *healed || !old.topic_deletion() || !old.history->latest ||
+        !log.history->latest || old.history->latest->epoch <= log.history->latest->epoch)
         return;
-    const auto* hint = sim::find_where(own->hints, [&](const LeaderHints::Hint& each) {
+    const auto* hint = sim::find_where(own.redirections, [&](const auto& each) {
         return each.metadata > old.topic_deletion()->event &&
-               each.sent < log.history->leaderships.front().event;
+               is_from_old_replica(seen, each, *old.history, *log.history);
     });
     if (!hint) return;
     seen.add({Anomaly::kConsumerBehind}, {.partition = name, .client = reader},
-             {hint->received,
+             {*hint->received,
               fmt::format("the topic was deleted and created again, and a late Fetch response gave "
                           "{} a leader epoch of the old {}",
                           reader, name)});
@@ -183,8 +194,8 @@ void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
 void add_waits_for_old_epoch(Observation& seen) {
     using enum model::PositionReason;
     for (const state::ReadSpan& span : seen.ledger().read_spans().all()) {
-        if (seen.ledger().logs().at(span.partition).before == state::kNoNumber) continue;
         add_wait_after_late_hint(seen, span);
+        if (seen.ledger().logs().at(span.partition).before == state::kNoNumber) continue;
         for (const state::ReadSpan::Turn& turn : span.turns) {
             if (turn.reason == kCommitted || turn.reason == kSeek)
                 add_wait_for_old_epoch(seen, span, turn);
@@ -211,20 +222,20 @@ std::optional<Cause> move_by_new_topic(const Incident& incident, const state::Le
 }
 
 /// If a consumer found its position beyond the log end and moved back to the log end, returns the
-/// position that the consumer had before.
-std::optional<std::int64_t> position_before_truncation(const Incident& incident) {
+/// turn that gave the consumer its earlier position. Otherwise, returns null.
+const state::ReadSpan::Turn* turn_before_truncation(const Incident& incident) {
     if (!incident.other || incident.position_by != model::PositionReason::kTruncation)
-        return std::nullopt;
+        return nullptr;
     const auto& turns = incident.other->turns;
     auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
     if (turn == turns.begin() || turn == turns.end() || (turn - 1)->index != turn->index)
-        return std::nullopt;
+        return nullptr;
     // The position can move back in several steps, if the leader changes in the meantime.
     --turn;
     while (turn != turns.begin() && turn->reason == model::PositionReason::kTruncation &&
            (turn - 1)->index == turn->index)
         --turn;
-    return turn->position;
+    return &*turn;
 }
 
 /// Returns a cause if the group's first position in a recreated partition came from the old topic.
@@ -247,8 +258,10 @@ void observe_offset_of_deleted_topic(Observation& seen) {
             each->other || !each->request ? each->began_at : each->request->offset;
         auto cause = position_in_deleted(seen, each->group, each->partition, position, each->began);
         if (!cause) cause = move_by_new_topic(*each, ledger);
-        if (const auto first = position_before_truncation(*each); first && !cause)
-            cause = position_in_deleted(seen, each->group, each->partition, *first, each->began);
+        // Another member can replace the old commit between that turn and the truncation.
+        if (const auto* first = turn_before_truncation(*each); first && !cause)
+            cause = position_in_deleted(seen, each->group, each->partition, first->position,
+                                        first->event);
         if (!cause) cause = start_from_old_topic(*each, ledger);
         if (cause) seen.add(*each, *cause);
     }

@@ -14,8 +14,7 @@ void add_client_of_stray_leader(Observation& seen, const std::string& client) {
     const RecreatedReplicas& replicas = seen.trackers().recreated_replicas;
     const auto healed = seen.run().healing().ended;
     const auto host = seen.processes().find(client).host;
-    if (!healed || seen.trackers().metadata_responses.has_responded_since(host, false, *healed))
-        return;
+    if (!healed || seen.trackers().responses.has_responded_since(host, false, *healed)) return;
     for (const auto& [key, led_at] : replicas.stray_leaders()) {
         const auto& [partition, broker] = key;
         if (!replicas.has_served(broker, client)) continue;

@@ -44,8 +44,9 @@ const Caveat kRemovedReplicaStaysEligible{
                         "be elected with an empty log. Otherwise it can block every clean election",
              .reference = "PartitionChangeBuilder.maybePopulateTargetElr; "
                           "docs/findings/removed-replica-stays-eligible.md; we know of no report",
-             .versions = "4.3.0 and 4.4.0; 4.1.0 and 4.2.0 if the reassignment is cancelled",
-             .affected = {{4, 0}, {4, 4}},  // 4.0 is the first with an ELR. We have not tried it.
+             .versions = "4.3.0 and 4.4.0; 4.1.0 and 4.2.0 if the reassignment is cancelled. 4.0 "
+                         "has the same code, but we have not run it",
+             .affected = {{4, 0}, {4, 4}},  // 4.0 is the first with an ELR.
              .workaround = "move a replica only while the replicas that stay are in sync, and "
                            "do not move it back while the ISR is below min.insync.replicas",
              .scenario = "removed_replica_stays_eligible",

@@ -139,7 +139,7 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
     const auto host = seen.processes().find(consumer.name).host;
     const bool is_worker = seen.setup().producer(consumer.name) != nullptr;
     if (!final_check ||
-        seen.trackers().metadata_responses.has_responded_since(host, is_worker, *final_check)) {
+        seen.trackers().responses.has_responded_since(host, is_worker, *final_check)) {
         return down;
     }
     for (const NodeSetup& node : seen.setup().nodes) {
@@ -154,8 +154,7 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
     const auto healed = seen.run().healing().ended;
     const ProcessHistory::Process& process = seen.processes().find(producer.name);
     // Any Metadata response counts, because we cannot tell which client of a worker received it.
-    if (!healed ||
-        seen.trackers().metadata_responses.has_responded_since(process.host, false, *healed)) {
+    if (!healed || seen.trackers().responses.has_responded_since(process.host, false, *healed)) {
         return down;
     }
     for (const NodeSetup& node : seen.setup().nodes) {

@@ -12,9 +12,6 @@ void ClientFailures::on_event(const Events& event) {
     const auto client = [&] { return std::string(run_.trace().name(event.emitter->process)); };
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->api == "OffsetForLeaderEpoch") validations[client()].push_back(event.id);
-        if (sent->error && sent->api == "Fetch" &&
-            (sent->error == "FENCED_LEADER_EPOCH" || sent->error == "NOT_LEADER_OR_FOLLOWER"))
-            redirections[sent->peer].push_back(event.id);
     } else if (const auto* lookup = event.as<model::TimestampLookedUp>()) {
         const auto partition = partition_of(event);
         if (partition && healing.began && !lookup->found)

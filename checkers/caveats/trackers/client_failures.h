@@ -45,8 +45,6 @@ public:
     std::map<std::string, std::vector<sim::EventId>> rebalances;
     /// The requests with which consumers validate their positions (KIP-320), by consumer.
     std::map<std::string, std::vector<sim::EventId>> validations;
-    /// The Fetch responses that told a host that the partition has another leader.
-    std::map<sim::HostId, std::vector<sim::EventId>> redirections;
     /// The partitions in which a lookup by timestamp found no record after healing.
     std::set<std::string> without_recent_record;
     /// The end offset of the records that a follower served after healing, by partition and broker.

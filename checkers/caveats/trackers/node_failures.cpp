@@ -36,13 +36,11 @@ void NodeFailures::on_event(const Events& event) {
         if (!partition || stopped->reason != "OFFSET_OUT_OF_RANGE") return;
         rejections_[std::string(trace_.name(*partition))] = stopped->leader_epoch.value();
     } else if (event.as<sim::ProcessStarted>()) {
-        const bool has_run = nodes_.contains(std::string(trace_.name(event.emitter->process)));
         node() = {.had_log_twice = node().has_log_twice,
                   .last_failed_directory =
                       node().has_failed_again ? node().failed_directory : std::nullopt,
                   .ever_had_failed_directory = node().ever_had_failed_directory,
-                  .fails_on_corrupt_record = node().fails_on_corrupt_record,
-                  .has_restarted = has_run};
+                  .fails_on_corrupt_record = node().fails_on_corrupt_record};
     }
 }
 
@@ -55,7 +53,7 @@ void NodeFailures::on_logged(const sim::Event& event) {
     // A broker takes a role only after it has loaded all its logs.
     node.had_log_twice = node.fails_on_corrupt_record = false;
     const auto partition = partition_of(event);
-    if (!leads || !partition || !node.has_restarted || node.registered) return;
+    if (!leads || !partition || !processes_.find(name).has_restarted() || node.registered) return;
     early_leaders_.push_back(
         {name, std::string(trace_.name(*partition)), leads->start_offset.value(), event.id});
 }

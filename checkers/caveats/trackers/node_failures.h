@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
 #include "sim/events.h"
 
@@ -44,7 +45,6 @@ public:
         bool ever_had_failed_directory = false;
         /// True if a corrupt record made a start fail, and the node has had no replica since.
         bool fails_on_corrupt_record = false;
-        bool has_restarted = false;
     };
     /// A restarted broker became the leader of a partition before it had registered.
     struct EarlyLeader {
@@ -54,8 +54,9 @@ public:
         sim::EventId event;
     };
 
-    /// Requires: `trace` outlives this object.
-    explicit NodeFailures(const sim::Trace& trace) : trace_(trace) {}
+    /// Requires: The arguments outlive this object.
+    NodeFailures(const sim::Trace& trace, const ProcessHistory& processes)
+        : trace_(trace), processes_(processes) {}
 
     void on_event(const Events& event);
     /// Takes an event of any kind that a real node has written to its log.
@@ -74,6 +75,7 @@ public:
 
 private:
     const sim::Trace& trace_;
+    const ProcessHistory& processes_;
     std::map<std::string, Node> nodes_;
     std::vector<model::BrokerRegistrationAccepted> accepted_;
     std::map<std::string, std::int32_t> rejections_;  // By partition.

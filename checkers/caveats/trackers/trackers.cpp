@@ -10,8 +10,7 @@ void Trackers::add_to(Router& router) {
     router.add(invented_errors);
     router.add(node_failures);
     router.add(client_failures);
-    router.add(metadata_responses);
-    router.add(leader_hints);
+    router.add(responses);
     router.add(stale_end_offsets);
     router.add(unread_markers);
     if (run.setup().transaction_version < 2) {
@@ -21,7 +20,7 @@ void Trackers::add_to(Router& router) {
     }
     if (run.setup().has_zookeeper()) {
         router.add(uncached_partitions);
-        router.add(incomplete_topics);
+        router.add<&UncachedPartitions::on_message>(uncached_partitions);
         router.add(recreated_replicas);
         router.add(blocked_registrations);
         router.add(late_metadata_updates);

@@ -3,15 +3,13 @@
 #include "checkers/caveats/trackers/blocked_registrations.h"
 #include "checkers/caveats/trackers/client_failures.h"
 #include "checkers/caveats/trackers/damaged_messages.h"
-#include "checkers/caveats/trackers/incomplete_topics.h"
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
 #include "checkers/caveats/trackers/late_metadata_updates.h"
-#include "checkers/caveats/trackers/leader_hints.h"
-#include "checkers/caveats/trackers/metadata_responses.h"
 #include "checkers/caveats/trackers/node_failures.h"
 #include "checkers/caveats/trackers/outside_view.h"
+#include "checkers/caveats/trackers/received_responses.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
 #include "checkers/caveats/trackers/revived_members.h"
 #include "checkers/caveats/trackers/stale_assignments.h"
@@ -40,11 +38,9 @@ struct Trackers {
     WhiteBoxTrackers white_box;
     DamagedMessages damaged_messages{run};
     InventedErrors invented_errors{run.trace()};
-    NodeFailures node_failures{run.trace()};
+    NodeFailures node_failures{run.trace(), run.processes()};
     ClientFailures client_failures{run};
-    MetadataResponses metadata_responses = {};
-    LeaderHints leader_hints = {};
-    IncompleteTopics incomplete_topics = {};
+    ReceivedResponses responses = {};
     StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};

@@ -5,6 +5,7 @@
 #include "checkers/caveats/trackers/forgotten_records.h"
 #include "checkers/caveats/trackers/leaderless_markers.h"
 #include "checkers/caveats/trackers/removed_elr_members.h"
+#include "checkers/caveats/trackers/removed_isr_members.h"
 #include "checkers/caveats/trackers/stale_min_isr.h"
 #include "checkers/caveats/trackers/undetected_divergences.h"
 #include "checkers/invariants/white_box.h"
@@ -19,6 +20,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
         : checked(box),
           stale_min_isr(box.history().partitions, box.losses()),
           removed_elr_members(box.history().partitions, box.losses()),
+          removed_isr_members(box.history().partitions, box.losses()),
           divergences(box),
           forgotten_records(box.transactions()),
           leaderless_markers(box.transactions()) {
@@ -28,6 +30,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     void add_before_logs(Router& router) override {
         router.add(stale_min_isr);
         router.add(removed_elr_members);
+        router.add(removed_isr_members);
         router.add<&UndetectedDivergences::on_log>(divergences);
     }
     void add_after_logs(Router& router) override {
@@ -38,6 +41,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     void on_in_force(const PartitionShadow& partition) override {
         stale_min_isr.update(partition);
         removed_elr_members.update(partition);
+        removed_isr_members.update(partition);
     }
     std::optional<Shortfall> shortfall_of(const PartitionShadow& partition,
                                           std::optional<std::int32_t> leader,
@@ -47,6 +51,9 @@ struct WhiteBoxTrackers final : CauseTrackers {
         const auto from = leader ? stale_min_isr.may_lack_from(partition, *leader) : std::nullopt;
         if (from) return Shortfall{Loss::Cause::kStaleMinIsr, *from};
         if (!checked.zookeeper()) return std::nullopt;
+        if (const auto behind =
+                leader ? removed_isr_members.may_lack_from(partition, *leader) : std::nullopt)
+            return Shortfall{Loss::Cause::kRemovedButInIsr, *behind};
         // KAFKA-14424: the ISR contains only replicas that a reassignment added and then removed.
         const KafkaZnodes::Partition& znode = checked.zookeeper()->znodes().being_committed();
         const auto is_dropped = [&](std::int32_t id) {
@@ -72,6 +79,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     const WhiteBox& checked;
     StaleMinIsr stale_min_isr;
     RemovedElrMembers removed_elr_members;
+    RemovedIsrMembers removed_isr_members;
     UndetectedDivergences divergences;
     ForgottenRecords forgotten_records;
     LeaderlessMarkers leaderless_markers;

@@ -61,6 +61,10 @@ std::string Loss::cause_in_words() const {
             return elected + " after a cancelled reassignment had deleted the logs of the ISR";
         case Cause::kRemovedFromReplicas:
             return elected + " from the ELR, although a reassignment had removed its replica";
+        case Cause::kRemovedButInIsr:
+            return elected +
+                   " from the ISR, although a reassignment had made the previous leader stop "
+                   "waiting for it";
         case Cause::kMetadataLost:
             return fmt::format("the controllers had lost committed metadata of {}", partition);
     }

@@ -71,6 +71,9 @@ struct Loss {
         /// The new leader stayed in the ELR while a reassignment removed it, and so deleted its
         /// log.
         kRemovedFromReplicas,
+        /// The new leader was still in the ISR, but the previous leader had stopped waiting for it
+        /// at the end of a reassignment. This happens only with ZooKeeper.
+        kRemovedButInIsr,
     };
     std::string partition;   // For example, "orders-0".
     std::int64_t begin = 0;  // The first missing offset.

@@ -277,7 +277,8 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
     for (Loss& loss : losses_) {
         const bool is_unclean = loss.cause == Loss::Cause::kUncleanElection ||
                                 loss.cause == Loss::Cause::kStaleMinIsr ||
-                                loss.cause == Loss::Cause::kRemovedFromReplicas;
+                                loss.cause == Loss::Cause::kRemovedFromReplicas ||
+                                loss.cause == Loss::Cause::kRemovedButInIsr;
         if (!is_unclean || !loss.is_in(partition.label) ||
             loss.leader_epoch <= event.leader_epoch.value())
             continue;

@@ -19,13 +19,6 @@ using state::Ledger;
 using state::Send;
 using state::SendRef;
 
-/// Two sends with the same key that went to different partitions, although the number of partitions
-/// had not changed.
-struct PartitionMismatch {
-    SendRef one;
-    SendRef other;
-};
-
 /// The partitions to which one incarnation of a producer sent a key.
 struct Home {
     SendRef first;
@@ -128,6 +121,21 @@ bool has_keys(const Ledger& ledger) {
 
 }  // namespace
 
+std::vector<PartitionMismatch> find_moved_keys(const Ledger& ledger) {
+    return find_strayings(ledger, [](const auto&) { return 1U; });
+}
+
+Violation violation_of(const PartitionMismatch& found, const Ledger& ledger) {
+    const Send& send = ledger.sends().at(found.other);
+    return {
+        .anomaly = Anomaly::kMisplacedWrite,
+        .scope =
+            scope_of(ledger, found.other, {.partition = send.partition, .offset = send.offset}),
+        .at = std::max(send.invoked, send.ended),
+        .describe = [&ledger, found](PropertyVerdict& verdict) { tell(verdict, ledger, found); },
+        .producer = producer_of(ledger, found.other)};
+}
+
 void KeyOrder::on_event(const Events& event) {
     const auto* changed = event.as<model::PartitionChanged>();
     if (changed && changed->partition_epoch == 0) created_[changed->topic].insert(event.at);
@@ -149,22 +157,13 @@ Findings KeyOrder::finish(const RunState& run) {
         const auto created = created_.find(topic);
         return created == created_.end() ? std::size_t{1} : created->second.size();
     };
-    const bool has_moved_key = !find_strayings(ledger, [](const auto&) { return 1U; }).empty();
-    if (!has_moved_key) return findings;
+    if (find_moved_keys(ledger).empty()) return findings;
     const auto mismatches = find_strayings(ledger, partitions_of_key);
     // Kafka's documentation warns of this effect (Modifying topics), so it is no violation.
     if (mismatches.empty())
         findings.exposure["overtaken_in_new_partition"] = count_overtaken(ledger);
-    for (const PartitionMismatch& each : mismatches) {
-        const Send& send = ledger.sends().at(each.other);
-        findings.violations.push_back(
-            {.anomaly = Anomaly::kMisplacedWrite,
-             .scope =
-                 scope_of(ledger, each.other, {.partition = send.partition, .offset = send.offset}),
-             .at = std::max(send.invoked, send.ended),
-             .describe = [&ledger, each](PropertyVerdict& verdict) { tell(verdict, ledger, each); },
-             .producer = producer_of(ledger, each.other)});
-    }
+    for (const PartitionMismatch& each : mismatches)
+        findings.violations.push_back(violation_of(each, ledger));
     return findings;
 }
 

@@ -4,12 +4,24 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/ledger_property.h"
 #include "model/events.h"
 
 namespace assize::checkers {
+
+/// Two sends of one producer with the same key that went to different partitions.
+struct PartitionMismatch {
+    state::SendRef one;  // The first send with that key.
+    state::SendRef other;
+};
+
+/// Returns each send that went to another partition than the first send with its key, even if the
+/// number of partitions had changed.
+std::vector<PartitionMismatch> find_moved_keys(const state::Ledger& ledger);
+Violation violation_of(const PartitionMismatch& found, const state::Ledger& ledger);
 
 /// Checks order.key: if a producer sends records with the same key to a topic, the records must be
 /// in one partition, in the order in which they were sent. Each incarnation (the time between two

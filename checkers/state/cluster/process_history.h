@@ -97,6 +97,7 @@ public:
 
         /// Returns true if the process has ended, and has not been started again.
         bool is_dead() const { return !alive && !deaths.empty(); }
+        bool has_restarted() const { return starts.size() > 1; }
         /// Returns why the process is dead, such as "disk full" or "crashed". Returns an empty
         /// string if the process is not dead.
         std::string why_down() const;

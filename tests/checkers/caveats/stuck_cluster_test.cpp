@@ -38,6 +38,9 @@ protected:
     /// The pipeline "sums" writes to orders.
     static RunConfig setup() {
         RunConfig setup = ScriptedTrial::usual();
+        setup.producers[0].enable_idempotence = true;
+        setup.producers.push_back({.name = "new", .enable_idempotence = true});
+        setup.producers.push_back({.name = "plain", .enable_idempotence = false});
         setup.consumers[0].membership = {.group = "sums"};
         setup.pipelines = {
             {.group = "sums", .workers = {"consumer-1"}, .inputs = {}, .output = "orders"}};
@@ -264,10 +267,18 @@ TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that
                    .node = 1, .epoch = 1, .leader = 1, .voted = 1, .voted_directory = ""},
                kLog);
     trial.rot("broker-2");
+    const auto caveats_of_send = [&](const char* producer) {
+        return trial.caveats(Anomaly::kLateSend, {.partition = "orders-0", .client = producer});
+    };
+    for (const char* producer : {"new", "plain"}) trial.invoke(0, -1, producer);
     EXPECT_EQ(caveats_of("broker-3"), "") << "it does not fetch from broker 2";
+    EXPECT_EQ(caveats_of_send("new"), "");
     trial.rot("broker-1");
     EXPECT_EQ(caveats_of("broker-3"), "corrupt-record");
     EXPECT_EQ(caveats_of("broker-2"), "");
+    EXPECT_EQ(caveats_of_send("new"), "corrupt-record");
+    EXPECT_EQ(caveats_of_send("plain"), "") << "it needs no producer id";
+    EXPECT_EQ(caveats_of_send("producer-1"), "") << "it has a producer id";
 }
 
 TEST_F(RecoveryAfterFaults, writes_are_rejected_only_if_fewer_replicas_run_than_the_minimum) {

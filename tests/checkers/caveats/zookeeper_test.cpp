@@ -1,13 +1,16 @@
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/invariants/zookeeper/scripted_znodes.h"
 #include "tests/checkers/properties/scripted_trial.h"
+#include "tests/checkers/state/script.h"
 
 namespace assize::checkers {
 namespace {
 
 using namespace sim::literals;
+using testing::HasSubstr;
 
 RunConfig usual_with_zookeeper() {
     RunConfig setup = ScriptedTrial::usual();
@@ -34,6 +37,28 @@ protected:
         znodes.decide(2, epoch, {2, 3});
         trial.lead(2, epoch, {2, 3});
         return trial.caveats_of_loss(0, 0);
+    }
+
+    /// Broker 1 leads with the replicas 1 and 2, although broker 3 is in the ISR. It commits the
+    /// record whose offset equals the epoch.
+    void commit_without_replica_3(std::int32_t epoch) {
+        using model::BrokerId;
+        znodes.decide(1, epoch, {1, 2, 3});
+        trial.tell("broker-1", model::BecameLeader{BrokerId(1),
+                                                   ScriptedTrial::kTopicId,
+                                                   model::LeaderEpoch(epoch),
+                                                   model::PartitionEpoch(epoch),
+                                                   model::Offset(epoch),
+                                                   {BrokerId(1), BrokerId(2)},
+                                                   {BrokerId(1), BrokerId(2), BrokerId(3)},
+                                                   2});
+        trial.append(1, epoch, epoch);
+        trial.copy(2, epoch, epoch);
+        trial.high_watermark(1, epoch + 1);
+    }
+    void elect_broker_3(std::int32_t epoch) {
+        znodes.decide(3, epoch, {3});
+        trial.lead(3, epoch, {3});
     }
 
     ScriptedTrial trial{usual_with_zookeeper()};
@@ -267,25 +292,48 @@ TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothin
 }
 
 TEST_F(CaveatsWithZooKeeper, a_leader_need_not_wait_for_a_replica_that_has_left_the_assignment) {
-    const auto commit_without_broker_3 = [&](std::int32_t epoch) {
-        using model::BrokerId;
-        znodes.decide(1, epoch, {1, 2, 3});
-        trial.tell("broker-1", model::BecameLeader{BrokerId(1),
-                                                   ScriptedTrial::kTopicId,
-                                                   model::LeaderEpoch(epoch),
-                                                   model::PartitionEpoch(epoch),
-                                                   model::Offset(epoch),
-                                                   {BrokerId(1), BrokerId(2)},
-                                                   {BrokerId(1), BrokerId(2), BrokerId(3)},
-                                                   2});
-        trial.append(1, epoch, epoch);
-        trial.copy(2, epoch, epoch);
-        trial.high_watermark(1, epoch + 1);
+    const auto violations_in = [&](std::int32_t epoch) {
+        commit_without_replica_3(epoch);
         return trial.judge().white_box().violations().size();
     };
-    EXPECT_EQ(commit_without_broker_3(1), 1u);
+    EXPECT_EQ(violations_in(1), 1u);
     znodes.assign({1, 2});
-    EXPECT_EQ(commit_without_broker_3(2), 1u);
+    EXPECT_EQ(violations_in(2), 1u);
+}
+
+TEST_F(CaveatsWithZooKeeper, a_replica_that_is_being_removed_may_lack_the_later_records) {
+    znodes.reassign({1, 2, 3}, {}, {3});
+    commit_without_replica_3(1);
+    elect_broker_3(2);
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "removed-replica-stays-in-isr");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "") << "the leader had waited for that record";
+    EXPECT_EQ(trial.caveats_of_loss(1, 2), "") << "the new leader wrote that record";
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
+}
+
+TEST_F(CaveatsWithZooKeeper, a_leader_that_ignores_a_replica_without_a_reassignment_is_wrong) {
+    commit_without_replica_3(1);
+    elect_broker_3(2);
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, a_replica_that_is_being_removed_has_no_excuse_once_it_has_caught_up) {
+    znodes.reassign({1, 2, 3}, {}, {3});
+    commit_without_replica_3(1);
+    znodes.decide(1, 2, {1, 2, 3});
+    trial.lead(1, 2);
+    trial.copy(3, 1, 1);
+    trial.write(2, 1, 2, {1, 2});
+    elect_broker_3(3);
+    EXPECT_EQ(trial.caveats_of_loss(2, 2), "");
+}
+
+TEST_F(CaveatsWithZooKeeper, a_removed_replica_that_has_left_the_isr_must_not_be_elected) {
+    znodes.reassign({1, 2, 3}, {}, {3});
+    commit_without_replica_3(1);
+    znodes.decide(1, 2, {1, 2});
+    elect_broker_3(3);
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
 }
 
 TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_explains_a_broker) {
@@ -299,6 +347,37 @@ TEST_F(CaveatsWithZooKeeper, only_a_znode_of_its_own_unconfirmed_session_explain
     EXPECT_EQ(after_rejection_of(1, 9), "");
     EXPECT_EQ(after_rejection_of(2, 2), "");
     EXPECT_EQ(after_rejection_of(3, 3), "registration-blocked-by-own-session");
+}
+
+/// When the producer sends the second record with the key "a", which goes to another partition.
+enum class MovedKey : std::uint8_t { kWhileIncomplete, kAfterComplete };
+
+/// broker-1 knows both partitions of orders, and broker-2 knows one. producer-1 asks both.
+std::string status_of(MovedKey when, const char* asks_broker_2 = "producer-1") {
+    RunConfig setup = Script::with({.name = "producer-1", .max_in_flight = 1});
+    setup.zookeepers = {{1, "zookeeper-1"}};
+    Script script(std::move(setup));
+    for (const char* each : {"producer-1", "consumer-1"}) script.start(each);
+    const auto cache = [&](const char* broker, std::int32_t partition) {
+        script.tell(broker, model::PartitionMetadataCached{0, 1, "orders", partition, 1, 0, {1}},
+                    {});
+    };
+    const Script::Sending a{.key = "a", .partition_asked = false};
+    cache("broker-1", 0);
+    cache("broker-1", 1);
+    cache("broker-2", 0);
+    script.whole(0, 0, a);
+    script.respond("broker-2", asks_broker_2, "Metadata");
+    script.whole(1, 1, {.key = "b", .partition_asked = false});
+    if (when == MovedKey::kAfterComplete) script.respond("broker-1", "producer-1", "Metadata");
+    script.partition("orders-1").whole(2, 0, a);
+    return script.status(Property::kOrderKey);
+}
+
+TEST(IncompleteMetadata, explains_only_the_keys_that_its_receiver_sent_before_it_was_replaced) {
+    EXPECT_THAT(status_of(MovedKey::kWhileIncomplete), HasSubstr("metadata-lacks-partitions"));
+    EXPECT_EQ(status_of(MovedKey::kAfterComplete), "violated*");
+    EXPECT_EQ(status_of(MovedKey::kWhileIncomplete, "consumer-1"), "violated*");
 }
 
 TEST(OffsetsInZooKeeper, are_judged_from_their_znodes_and_may_go_back) {

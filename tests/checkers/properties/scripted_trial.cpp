@@ -201,17 +201,6 @@ void ScriptedTrial::damage_message(std::string_view sender, std::string_view rec
                 {.changed = sim::Changed::kNo, .message = message});
 }
 
-void ScriptedTrial::respond(std::string_view sender, std::string_view receiver,
-                            std::string_view api) {
-    const sim::MessageId message(++messages_);
-    trace_.emit(now(), emitter(sender),
-                MessageSent{api, MessageSide::kResponse, host(receiver), 1, 100, std::nullopt},
-                {.changed = sim::Changed::kNo, .message = message});
-    trace_.emit(now(), emitter(receiver),
-                MessageReceived{api, MessageSide::kResponse, host(sender), 1, 100},
-                {.changed = sim::Changed::kNo, .message = message});
-}
-
 void ScriptedTrial::open_transaction() {
     tell("broker-1", TransactionStateChanged{.transactional_id = "pay",
                                              .producer_id = 7,

@@ -77,8 +77,6 @@ public:
     /// Bits flip in a response between two processes, and it is accepted.
     void damage_message(std::string_view sender, std::string_view receiver,
                         std::string_view api = "Fetch");
-    /// A response is sent and received.
-    void respond(std::string_view sender, std::string_view receiver, std::string_view api);
 
     /// Broker 1 coordinates a transaction of the id "pay" that has orders-0.
     void open_transaction();
@@ -129,7 +127,6 @@ private:
     std::map<std::int32_t, std::int64_t> high_watermarks_;
     std::int64_t metadata_end_ = 0;
     std::int32_t partition_epoch_ = 0;
-    std::uint64_t messages_ = 0;
     std::optional<std::int32_t> leader_;  // As it was decided last.
 };
 

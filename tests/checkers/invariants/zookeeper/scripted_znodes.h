@@ -76,10 +76,11 @@ public:
                                 id.empty() ? "" : R"(,"topic_id":")" + id + '"'));
         commit(session);
     }
-    void reassign(const Brokers& replicas, const Brokers& adding) {
+    void reassign(const Brokers& replicas, const Brokers& adding, const Brokers& removing = {}) {
         put(kTopic, fmt::format(R"({{"partitions":{{"0":[{}]}},"adding_replicas":{{"0":[{}]}},)"
-                                R"("topic_id":"orders-id"}})",
-                                fmt::join(replicas, ","), fmt::join(adding, ",")));
+                                R"("removing_replicas":{{"0":[{}]}},"topic_id":"orders-id"}})",
+                                fmt::join(replicas, ","), fmt::join(adding, ","),
+                                fmt::join(removing, ",")));
         commit(controller);
     }
     void decide(std::int32_t leader, std::int32_t leader_epoch, const Brokers& isr) {

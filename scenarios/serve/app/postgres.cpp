@@ -65,9 +65,11 @@ sim::Result<void, std::string> copy_database(const Folder& from, const Folder& t
                                     to.string(), error.message()));
 }
 
-/// Runs initdb in a temporary folder, because its user may have no access to the cache.
+/// Runs initdb in a temporary folder. If it runs as another user, that user may have no access to
+/// the cache or to $TMPDIR.
 sim::Result<void, std::string> create_database(const Folder& programs, const Folder& into) {
-    const os::PrivateFolder work = TRY(os::make_private_folder());
+    const os::PrivateFolder work =
+        TRY(os::make_private_folder(user_for_postgres() ? "/tmp" : nullptr));
     give_to_user(*work, user_for_postgres());
     const Folder log = *work / "initdb.log";
     os::ChildProcess initdb;

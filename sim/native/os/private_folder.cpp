@@ -11,8 +11,8 @@
 
 namespace assize::os {
 
-sim::Result<PrivateFolder, std::string> make_private_folder() {
-    const char* parent = std::getenv("TMPDIR");
+sim::Result<PrivateFolder, std::string> make_private_folder(const char* parent) {
+    if (!parent) parent = std::getenv("TMPDIR");
     std::string path = fmt::format("{}/assize-XXXXXX", parent && *parent == '/' ? parent : "/tmp");
     if (!mkdtemp(path.data())) {
         return sim::Failure(fmt::format("cannot create {}: {}", path, std::strerror(errno)));

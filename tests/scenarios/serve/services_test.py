@@ -159,9 +159,11 @@ class Postgres(Sessions):
         self.assertIn("apt-get install postgresql", self.done.stderr)
 
     def test_a_hunt_finds_the_bug_and_shrinks_it_to_one_fault(self):
-        done = assize("hunt", BILLING / "scenario.toml", "--set", "fault=[]", "--allow-commands",
-                      "--virtual-time", "--seed", 1, "--runs", 20, "--max-fail", 1, "-j", 1,
-                      "--out", self.folder / "hunt", "--", DEBIAN_PYTHON, BILLING / "buggy.py")
+        # With an empty cache, a session of the hunt has to run initdb.
+        with mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.folder / "cache")):
+            done = assize("hunt", BILLING / "scenario.toml", "--set", "fault=[]", "--virtual-time",
+                          "--allow-commands", "--seed", 1, "--runs", 20, "--max-fail", 1, "-j", 1,
+                          "--out", self.folder / "hunt", "--", DEBIAN_PYTHON, BILLING / "buggy.py")
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         (kind,) = json.loads((self.folder / "hunt/hunt.json").read_text())["kinds"]
         self.assertEqual(kind["faults"], 1)

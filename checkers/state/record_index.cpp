@@ -365,6 +365,34 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
     if (last && next < last->final_end) holes_.push_back({partition, next, last->final_end});
 }
 
+/// Returns true if the record at `location` lost its offset to an older batch, but compaction had
+/// deleted it before another broker became the leader. A follower keeps such an older batch if the
+/// leader has already compacted the offset, because the leader then has no record to compare it
+/// with.
+bool RecordIndex::is_compacted_under(const RecordLocation& location, const OffsetRow& row) const {
+    const WrittenBatch& batch = logs_.written()[location.written];
+    const Leadership* successor =
+        sim::find_where(logs_.at(location.partition).leaderships(), [&](const Leadership& each) {
+            return each.epoch.value() > batch.leader_epoch && each.leader.value() != batch.broker;
+        });
+    if (batch.sent == kNoNumber ||
+        logs_.written()[row.written].leader_epoch >= batch.leader_epoch || !successor ||
+        !logs_.was_cleaned(location.partition, location.offset, successor->event))
+        return false;
+    const SentBatch& sent = sends_.batches()[batch.sent];
+    std::uint32_t key = kNoNumber;
+    sends_.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t send) {
+        if (batch.base + index == location.offset) key = sends_.at({sent.producer, send}).key;
+    });
+    bool is_replaced = false;
+    offsets_[location.partition].for_each([&](std::int64_t offset, const OffsetRow& later) {
+        is_replaced |= offset > location.offset && later.fate == OffsetFate::kRead &&
+                       sends_.at(later.send).key == key &&
+                       fate_of(later) != TransactionFate::kAborted;
+    });
+    return key != kNoNumber && is_replaced;
+}
+
 void RecordIndex::settle_locations() {
     for (std::size_t index = 0; index < locations_.size(); ++index) {
         RecordLocation location = locations_[index];
@@ -385,7 +413,8 @@ void RecordIndex::settle_locations() {
             logs_.written()[row->written].survives &&
             location.offset >= logs_.partitions()[location.partition].deleted_below() &&
             (!last || location.offset >= last->final_from);
-        location.deleted = row->fate == OffsetFate::kDeleted && !is_displaced &&
+        location.deleted = row->fate == OffsetFate::kDeleted &&
+                           (!is_displaced || is_compacted_under(location, *row)) &&
                            !logs_.loss_before_deletion(location.written, location.offset) &&
                            (location.delivered != kNoEvent || seen_by_all || location.reported);
         location.survives = location.final_read != kNoEvent;

@@ -206,6 +206,7 @@ private:
     void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
     void settle_aborted_before_loss(const LostMarkers& lost);
     void settle_offsets(std::uint32_t partition);
+    bool is_compacted_under(const RecordLocation& location, const OffsetRow& row) const;
     void settle_locations();
 
     const Compaction compaction_;

@@ -1,4 +1,5 @@
 #include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
 #include "checkers/caveats/matching/transactions.h"
 #include "checkers/properties/ledger_property.h"
 
@@ -20,15 +21,6 @@ void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
             continue;
         if (is_invented(each.one) || is_invented(each.other)) seen.add(each, cause);
     }
-}
-
-/// Records a damaged response as the cause of a producer's late sends. The producer trusts the
-/// throttle time in the response, and sends nothing to that broker until the time has passed. If
-/// the throttle time was damaged, sends can therefore miss their timeouts.
-/// Source: NetworkClient.maybeThrottle.
-void add_throttled_sends(Observation& seen, const std::string& producer, const Cause& cause) {
-    for (const std::string& partition : seen.run().partitions())
-        seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer}, cause);
 }
 
 /// The checksum does not cover the error code in a Produce response, or the partition that the code
@@ -56,8 +48,10 @@ void observe_damaged_client_message(Observation& seen) {
         seen.add(of_clients.without({Anomaly::kLateSend, Anomaly::kDeniedWrite}),
                  {.client = client}, cause);
         if (each.api == "Produce") add_denied_sends(seen, client, cause);
+        // A producer trusts the throttle time in a response, and sends nothing to that broker until
+        // the time has passed. Source: NetworkClient.maybeThrottle.
         if (each.receiver == client && setup.producer(client))
-            add_throttled_sends(seen, client, cause);
+            add_stuck_producer(seen, *setup.producer(client), cause);
         if (each.api == "Fetch" && each.receiver == client)
             add_records_at_wrong_offsets(seen, client, cause);
         if (const ConsumerSetup* consumer = setup.consumer(client);

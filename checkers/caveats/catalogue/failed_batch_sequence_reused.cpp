@@ -43,24 +43,48 @@ bool follows_written_failure(const state::Ledger& ledger, state::SendRef later) 
     return false;
 }
 
-void observe_failed_batch_sequence_reused(Observation& seen) {
+/// Returns the event at which an earlier batch failed and passed its sequence numbers on to the
+/// batch of the send `later`.
+std::optional<sim::EventId> failure_before(const Observation& seen, state::SendRef later) {
     const state::Sends& sends = seen.ledger().sends();
-    for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
-        const state::Send& send = sends.at(each.send);
-        if (send.transaction == state::kNoNumber || each.is_from_other_producer) continue;
-        if (!each.original.known() && !follows_written_failure(seen.ledger(), each.send)) continue;
-        for (state::SendRef ref{each.send.producer, 0}; ref < each.send; ++ref.number) {
-            const state::Send& failed = sends.at(ref);
-            if (failed.partition != send.partition || failed.error == state::kNoNumber ||
-                send.ended < failed.ended || !keeps_epoch(seen, failed, send.transaction) ||
-                has_expired(seen, ref))
-                continue;
-            add_false_acknowledgement(seen, each.send,
-                                      {failed.ended,
-                                       "an earlier batch had failed, and the record got the "
-                                       "sequence numbers of a batch that was already written"});
-            break;
+    const state::Send& send = sends.at(later);
+    if (send.transaction == state::kNoNumber) return std::nullopt;
+    for (state::SendRef ref{later.producer, 0}; ref < later; ++ref.number) {
+        const state::Send& failed = sends.at(ref);
+        if (failed.partition == send.partition && failed.error != state::kNoNumber &&
+            failed.ended <= send.ended && keeps_epoch(seen, failed, send.transaction) &&
+            !has_expired(seen, ref))
+            return failed.ended;
+    }
+    return std::nullopt;
+}
+
+/// A late attempt of a batch still has its old sequence numbers. They can follow the new ones, so
+/// the leader writes both attempts.
+void add_renumbered_duplicates(Observation& seen) {
+    for (const RepeatedBatch& each : repeated_batches(seen)) {
+        if (each.has_new_epoch() || each.first.base_sequence == each.again.base_sequence) continue;
+        if (const auto failed = failure_before(seen, each.duplicate.send)) {
+            seen.add(each.duplicate,
+                     {*failed,
+                      "an earlier batch had failed, so the record was sent with two "
+                      "different sequence numbers"});
         }
+    }
+}
+
+void observe_failed_batch_sequence_reused(Observation& seen) {
+    add_renumbered_duplicates(seen);
+    for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
+        const auto failed =
+            each.is_from_other_producer ? std::nullopt : failure_before(seen, each.send);
+        if (!failed ||
+            (!each.original.known() && !follows_written_failure(seen.ledger(), each.send)))
+            continue;
+        add_false_acknowledgement(seen, each.send,
+                                  {*failed,
+                                   "an earlier batch had failed, and the record got the "
+                                   "sequence numbers of a batch that was already written"});
     }
 }
 
@@ -73,7 +97,8 @@ const Caveat kFailedBatchSequenceReused{
              .summary =
                  "A transactional producer treats a batch as failed although the leader wrote it, "
                  "and reuses its sequence numbers for the next batch. The leader mistakes the next "
-                 "batch for a duplicate, and acknowledges it without writing it",
+                 "batch for a duplicate, and acknowledges it without writing it. A late attempt "
+                 "with the old numbers can also be written a second time",
              .reference = "TransactionManager.handleFailedBatch; "
                           "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
              .versions = "4.4.0",
@@ -83,8 +108,8 @@ const Caveat kFailedBatchSequenceReused{
              .scenario = "failed_batch_sequence_reused",
              .cause_in = CausePlace::kClient,
              .client_does = "reuses the sequence numbers of a failed batch for the next batch"},
-    .explains =
-        kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kInconsistentOffsets},
+    .explains = kOfBrokenTransactions | Anomalies{Anomaly::kLostWrite, Anomaly::kDuplicateWrite,
+                                                  Anomaly::kInconsistentOffsets},
     .observe = observe_failed_batch_sequence_reused,
     .needs_node_events = false};
 

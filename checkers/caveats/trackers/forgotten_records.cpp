@@ -65,7 +65,8 @@ void ForgottenRecords::note_early_markers(const Known& known,
         return step.is_decision_of(event) && step.coordinator_epoch <= event.coordinator_epoch;
     };
     const auto [step, is_present] = known.steps.find(is_decision);
-    if (!step || step->decided_in == event.coordinator_epoch) return;
+    if (!step || (step->decided_in == event.coordinator_epoch && known.loaded < step->event))
+        return;
     if (is_present && step->written_at < coordinators_.committed_end(known.log)) return;
     add({.kind = UncommittedRecord::Kind::kDecision,
          .id = known.id,

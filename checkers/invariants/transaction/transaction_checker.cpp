@@ -322,7 +322,8 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 /// Checks that the markers match the decision to commit or abort. Normally, the decision's record
 /// must be committed before the markers are sent. There is an exception if a new coordinator finds
 /// the decision in the log that it loads. That coordinator sends the markers without waiting for
-/// the high watermark, even if it has already been replaced.
+/// the high watermark, even if it has already been replaced. With ZooKeeper, a restarted broker can
+/// be such a coordinator in the epoch in which it made the decision.
 void TransactionChecker::on(const TransactionMarkersSent& event) {
     const auto found = known_.find(event.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
@@ -341,7 +342,7 @@ void TransactionChecker::on(const TransactionMarkersSent& event) {
     } else if (event.commit != (last.state == "PrepareCommit")) {
         violations_.add(Invariant::kMarkersAgree, about, last.state,
                         decision_in_words(event.commit), {last.event});
-    } else if (event.coordinator_epoch == last.decided_in &&
+    } else if (event.coordinator_epoch == last.decided_in && known.loaded < last.event &&
                last.written_at >= committed_end(known.log) && committed_end(known.log) > 0) {
         violations_.add(Invariant::kMarkersFollowDecision, about,
                         fmt::format("a high watermark of {} above {}, where the decision is",

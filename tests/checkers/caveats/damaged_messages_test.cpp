@@ -75,6 +75,17 @@ TEST(DamagedMessage, lets_sends_expire_only_if_their_producer_has_received_it) {
         << "a send that exceeds its timeouts";
 }
 
+TEST(DamagedMessage, can_keep_only_its_receiver_from_starting_transactions) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.producers[0].transactional_id = "pay";
+    const Scope stuck{.client = "producer-1", .transactional_id = "pay"};
+    ScriptedTrial trial(setup);
+    trial.damage_message("producer-1", "broker-1", "InitProducerId");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, stuck), "");
+    trial.damage_message("broker-1", "producer-1", "InitProducerId");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, stuck), "damaged-client-message");
+}
+
 /// consumer-1 gets record 0 at an offset that it never had, and then at its own.
 std::string duplicate_after_damage_for(const char* receiver) {
     RunConfig setup = ScriptedTrial::usual();

@@ -51,6 +51,31 @@ TEST(ReusedSequences, a_batch_after_a_failed_one_may_be_taken_for_its_duplicate)
               "violated* failed-batch-sequence-reused");
 }
 
+/// The second batch of a transaction is written twice, the second time with sequence number 1.
+std::string duplicate_after(bool first_fails, std::int64_t first_written_as) {
+    TransactionScript script(TransactionScript::transactional());
+    script.begin(1);
+    for (const std::int64_t send : {0, 1}) {
+        script.send(send);
+        script.set_sequence(static_cast<std::uint64_t>(send + 1), send);
+        script.batch(static_cast<std::uint64_t>(send + 1), {send});
+    }
+    if (first_fails) script.give_up(1, model::SendOutcome::kInfo, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    script.set_sequence(2, first_written_as);
+    script.write(2, 0);
+    script.set_sequence(2, 1);
+    script.write(2, 1);
+    script.ack(2, 0);
+    script.final_read(0, 2, {{0, 1}, {1, 1}});
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(ReusedSequences, only_a_batch_that_a_failure_renumbered_may_be_written_twice) {
+    EXPECT_EQ(duplicate_after(true, 0), "violated* failed-batch-sequence-reused");
+    EXPECT_EQ(duplicate_after(true, 1), "violated*");
+    EXPECT_EQ(duplicate_after(false, 0), "violated*");
+}
+
 TEST(ReusedSequences, the_next_transaction_reuses_sequences_only_if_the_epoch_stays) {
     EXPECT_EQ(survival_after({}), "violated* failed-batch-sequence-reused");
     EXPECT_EQ(survival_after({.transaction_version = 2}), "violated*");

@@ -150,6 +150,16 @@ TEST_F(TransactionCheckerTest, rejects_markers_before_the_decision_is_committed)
     EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
+TEST_F(TransactionCheckerTest, accepts_early_markers_after_a_reload_in_the_same_epoch) {
+    begin();
+    state({"Empty", "Ongoing", 0});
+    append(0);
+    write({"Ongoing", "PrepareCommit", 1});
+    script.tell(1, TransactionCoordinatorLoaded{"__transaction_state-0", 0, 100, 1});
+    send_markers(true, 1);
+    EXPECT_EQ(violated(), "");
+}
+
 TEST_F(TransactionCheckerTest, rejects_a_marker_without_a_decision) {
     begin();
     state({"Empty", "Ongoing", 0});

@@ -182,6 +182,14 @@ void reject_with_app(ParseContext& context, SourceLocation location, std::string
     });
 }
 
+struct ServiceKindCodec : WordCodec<ServiceKind, kServiceKindWords> {
+    static std::optional<ServiceKind> read(ParseContext& context, const Value& value) {
+        if (!value.text() || sim::contains(kServiceKindWords, *value.text()))
+            return EnumCodec::read(context, value);
+        return context.expect(value, R"("postgres", or a 'command' instead of 'kind')");
+    }
+};
+
 }  // namespace
 
 Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
@@ -263,14 +271,6 @@ Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>) {
     return {field<&ReadyPlan::port, NumberCodec<std::int32_t, 1, 65'535>>(
         "port", "the TCP port on which the program listens", Presence::kRequired)};
 }
-
-struct ServiceKindCodec : WordCodec<ServiceKind, kServiceKindWords> {
-    static std::optional<ServiceKind> read(ParseContext& context, const Value& value) {
-        if (!value.text() || sim::contains(kServiceKindWords, *value.text()))
-            return EnumCodec::read(context, value);
-        return context.expect(value, R"("postgres", or a 'command' instead of 'kind')");
-    }
-};
 
 Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
     using S = ServicePlan;

@@ -297,7 +297,7 @@ void ConsumerGroups::maybe_resolve_expressions(const ConsumerGroup& group,
 
 void ConsumerGroups::resolve_expressions(GroupDraft& draft, coordinator::Now now) const {
     const auto subscribers = draft.group().expression_subscribers();
-    const auto before = draft.group().subscribed_topics();
+    const auto before = draft.group().resolved_expressions();
     const DescribableTopics* only = sim::lookup(describable_, draft.id());
     for (const auto& [expression, count] : subscribers) {
         draft.write(wire::ConsumerGroupRegularExpressionKey{.group_id = draft.id(),
@@ -308,7 +308,14 @@ void ConsumerGroups::resolve_expressions(GroupDraft& draft, coordinator::Now now
                         .version = only ? only->metadata_offset : metadata_offset_,
                         .timestamp = now.wall_ms});
     }
-    if (draft.group().subscribed_topics() != before ||
+    // A change counts even if other members subscribe to the same topics by name.
+    // Source: GroupMetadataManager.handleRegularExpressionsResult.
+    const auto has_changed = [&](const auto& now_resolved) {
+        const auto* old = sim::lookup(before, now_resolved.first);
+        return old ? old->topics != now_resolved.second.topics
+                   : !now_resolved.second.topics.empty();
+    };
+    if (std::ranges::any_of(draft.group().resolved_expressions(), has_changed) ||
         hash_of_topics(draft.group(), topics_) != draft.group().metadata_hash()) {
         bump_epoch(draft, topics_);
     }

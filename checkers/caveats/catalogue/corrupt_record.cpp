@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/unchecked_records.h"
@@ -195,6 +196,7 @@ void observe_corrupt_record(Observation& seen) {
     add_corrupt_quorum_leader(seen);
     add_corrupt_quorum_followers(seen);
     add_corrupt_followers(seen);
+    add_divergence(seen, UndetectedDivergence::Cause::kDamagedOffset);
     for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders()) {
         add_unread_markers(seen, leader);
         add_unread_commits(seen, leader);
@@ -210,12 +212,13 @@ const Caveat kCorruptRecord{
              .summary =
                  "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
                  "and consumers that read from this replica stop at the corrupt record. A group "
-                 "coordinator that loads the record can return an older committed offset",
+                 "coordinator that loads the record can return an older committed offset. If the "
+                 "damage changes the offset of a batch, the replicas diverge",
              .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
              .versions = "trunk of October 2024",
              .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
              .scenario = "corrupt_record"},
-    .explains = kStuckClients | kDirtyReads | kOfUnreadCommits |
+    .explains = kOfDivergence | kDirtyReads | kOfUnreadCommits |
                 Anomalies{Anomaly::kNoRecovery, Anomaly::kLateSend, Anomaly::kPollSkip,
                           Anomaly::kSkippedProcessing},
     .observe = observe_corrupt_record};

@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "checkers/caveats/catalogue.h"
 #include "checkers/properties/order/key_order.h"
 
@@ -9,19 +7,14 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if the producer may have chosen a partition for the key of `moved` while it had
-/// only the incomplete response. A send can wait for metadata, so it counts until it has ended.
+/// Returns true if the producer may have chosen the partition of a send while it had only the
+/// incomplete response. A send can wait for metadata, so it counts until it has ended.
 bool has_used(const Observation& seen, const UncachedPartitions::Incomplete& response,
-              const PartitionMismatch& moved) {
-    const state::Sends& sends = seen.ledger().sends();
-    const state::Send& last = sends.at(moved.other);
-    if (seen.ledger().word(last.topic) != response.topic) return false;
-    return std::ranges::any_of(sends.of(moved.other.producer), [&](const state::Send& each) {
-        return each.key == last.key && each.topic == last.topic &&
-               each.incarnation == last.incarnation && each.invoked <= last.invoked &&
-               each.invoked < response.replaced.value_or(kEndOfRun) &&
-               (!each.has_ended || each.ended > response.sent);
-    });
+              state::SendRef ref) {
+    const state::Send& send = seen.ledger().sends().at(ref);
+    return seen.ledger().word(send.topic) == response.topic &&
+           send.invoked < response.replaced.value_or(kEndOfRun) &&
+           (!send.has_ended || send.ended > response.sent);
 }
 
 void observe_metadata_lacks_partitions(Observation& seen) {
@@ -31,7 +24,7 @@ void observe_metadata_lacks_partitions(Observation& seen) {
         const std::string& producer = seen.ledger().sends().producer_name(moved.other.producer);
         const auto* response = sim::find_where(responses, [&](const auto& each) {
             return each.receiver == seen.processes().find(producer).host &&
-                   has_used(seen, each, moved);
+                   (has_used(seen, each, moved.one) || has_used(seen, each, moved.other));
         });
         if (!response) continue;
         seen.add(violation_of(moved, seen.ledger()),
@@ -54,7 +47,8 @@ const Caveat kMetadataLacksPartitions{
                  "few partitions, so a producer sends a key to another partition",
              .reference =
                  "KafkaController.onControllerFailover and ZkMetadataCache.getTopicMetadata. "
-                 "Kafka 3.9.2 also moves keys in the example. We know of no documented guarantee "
+                 "In one manual run of the example, Kafka 3.9.2 moved keys too. We know of no "
+                 "documented guarantee "
                  "about this cache",
              .versions = "3.9",
              .workaround = "use KRaft, or let the application choose the partition of each record",

@@ -93,6 +93,20 @@ bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t
            (is_old(commits.in_force_at(used)) || is_old(commit_left_at(seen, commits, log, used)));
 }
 
+/// Like is_loaded_after(), for a group that stores its offsets in ZooKeeper. Nothing removes these
+/// offsets when their topic is deleted.
+bool is_left_in_zookeeper(const Observation& seen, std::uint32_t group, std::uint32_t number,
+                          std::int64_t position, sim::EventId deleted, sim::EventId used) {
+    const auto stores_there = [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->offsets_in_zookeeper &&
+               seen.ledger().find_group(each.membership->group) == group;
+    };
+    if (group == state::kNoNumber || std::ranges::none_of(seen.setup().consumers, stores_there))
+        return false;
+    const auto* commit = seen.ledger().commits().find(group, number).in_force_at(used);
+    return commit && commit->offset == position && commit->written < deleted;
+}
+
 /// Returns a cause if the topic of partition `number` was deleted and created again, and `group`
 /// used `position` from the old topic in the new topic, at the event `used`. Pass kNoNumber as
 /// `group` to match any group.
@@ -103,6 +117,11 @@ std::optional<Cause> position_in_deleted(const Observation& seen, std::uint32_t 
     const auto& logs = ledger.logs().partitions();
     if (number >= logs.size() || logs[number].before == state::kNoNumber) return std::nullopt;
     const auto* last = logs[logs[number].before].topic_deletion();
+    if (last && is_left_in_zookeeper(seen, group, number, position, last->event, used)) {
+        return Cause{last->event, fmt::format("the topic was deleted, but the group's offset {} of "
+                                              "the old {} stayed in ZooKeeper",
+                                              position, ledger.partition_name(number))};
+    }
     if (last && is_loaded_after(seen, group, number, position, last->event, used)) {
         return Cause{last->event,
                      fmt::format("the topic was deleted while the group's coordinator changed, so "
@@ -151,17 +170,6 @@ void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span,
              {.partition = name, .client = ledger.read_spans().reader_name(span.reader)}, *cause);
 }
 
-/// Returns true if the sender of the response had a replica of the `old` partition, and none of the
-/// `recreated` one yet. A broker can learn of the deletion long after the new topic has a leader.
-bool is_from_old_replica(const Observation& seen, const ReceivedResponses::Redirection& response,
-                         const PartitionShadow& old, const PartitionShadow& recreated) {
-    return std::ranges::any_of(old.replicas, [&](const auto& entry) {
-        const ReplicaShadow* next = recreated.find(entry.first);
-        return seen.processes().node(entry.first).process == response.sender &&
-               (!next || next->loaded_at > response.sent);
-    });
-}
-
 /// The response to a fetch from the old topic can arrive after the metadata of the new one. If it
 /// names a leader, the consumer takes that leader's epoch for the new topic too. It then ignores
 /// all metadata as stale, and the brokers reject its epoch.
@@ -170,7 +178,8 @@ void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
     const state::Ledger& ledger = seen.ledger();
     const std::string& name = ledger.partition_name(span.partition);
     const std::string& reader = ledger.read_spans().reader_name(span.reader);
-    // A consumer that is stuck from the start has no read span in the new topic.
+    // Take any span that has not ended. If the consumer has been stuck since the new topic was
+    // created, its span still belongs to the old one.
     const auto& log = ledger.logs().at(ledger.find_partition(name));
     if (log.before == state::kNoNumber || span.over != state::kNoEvent) return;
     const auto& old = ledger.logs().at(log.before);
@@ -181,7 +190,7 @@ void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
         return;
     const auto* hint = sim::find_where(own.redirections, [&](const auto& each) {
         return each.metadata > old.topic_deletion()->event &&
-               is_from_old_replica(seen, each, *old.history, *log.history);
+               each.sent < log.history->leaderships.front().event;
     });
     if (!hint) return;
     seen.add({Anomaly::kConsumerBehind}, {.partition = name, .client = reader},

@@ -18,7 +18,7 @@ void ReceivedResponses::on_event(const Events& event) {
         in_flight_.erase(receiver);
         return;
     }
-    if (!event.emitter || sent->side != model::MessageSide::kResponse) return;
+    if (sent->side != model::MessageSide::kResponse) return;
     if (sent->api == "Metadata") {
         hosts_[sent->peer].metadata = event.id;
     } else if (sent->api == "JoinGroup" || sent->api.ends_with("Heartbeat")) {
@@ -27,7 +27,7 @@ void ReceivedResponses::on_event(const Events& event) {
         hosts_[sent->peer].unknown_epoch = event.id;
     } else if ((sent->error == "NOT_LEADER_OR_FOLLOWER" || sent->error == "FENCED_LEADER_EPOCH") &&
                sent->api == "Fetch") {
-        hosts_[sent->peer].redirections.push_back({event.emitter->process, event.id, message});
+        hosts_[sent->peer].redirections.push_back({event.id, message});
         if (message) in_flight_.emplace(*message, sent->peer);
     }
 }

@@ -9,7 +9,8 @@
 
 namespace assize::checkers {
 
-/// Tracks the responses that tell the clients on each host about the state of the cluster.
+/// Tracks the responses that tell the clients on each host about the state of the cluster. Unless a
+/// field says otherwise, a response counts when it is sent, even if it is then lost.
 class ReceivedResponses {
 public:
     using Events = EventOf<model::MessageSent, model::MessageReceived>;
@@ -17,7 +18,6 @@ public:
     /// A Fetch response that says that the partition has another leader. It can name that leader
     /// (KIP-951).
     struct Redirection {
-        sim::ProcessId sender;
         sim::EventId sent;
         std::optional<sim::MessageId> message;
         std::optional<sim::EventId> received = {};
@@ -35,8 +35,9 @@ public:
 
     /// Returns an empty Host for a host that got no response, and for std::nullopt.
     const Host& of(std::optional<sim::HostId> host) const;
-    /// Returns true if the consumer on `host` got a response after `since`. If the host also runs a
-    /// producer, a Metadata response does not count, because it may have been for the producer.
+    /// Returns true if a broker responded to the consumer on `host` after `since`. If the host also
+    /// runs a producer, a Metadata response does not count, because it may have been for the
+    /// producer.
     bool has_responded_since(std::optional<sim::HostId> host, bool has_producer,
                              sim::EventId since) const {
         return (has_producer ? of(host).of_member : of(host).metadata) > since;

@@ -19,7 +19,8 @@ namespace assize::checkers {
 /// Partition.maybeIncrementLeaderHW.
 class RemovedIsrMembers {
 public:
-    using Events = EventOf<model::BecameLeader>;
+    using Events = EventOf<model::LeaderAndIsrSent, model::BecameLeader, model::LogLoaded,
+                           model::LogCreated, model::LogTruncated>;
 
     /// Requires: The arguments outlive this object.
     RemovedIsrMembers(PartitionHistory& shadows, const LossOracle& losses)
@@ -35,10 +36,16 @@ public:
 
 private:
     struct Member {
-        std::int64_t from;  // The end of the committed records when the leader stopped waiting.
+        /// The end of the committed records when the controller sent the replicas without this
+        /// member, and the leader epoch in that request. The leader may get the request much later.
+        std::int64_t from;
+        std::int32_t leader_epoch;
         /// The end of the committed records when a leader began to wait for the member again.
         std::optional<std::int64_t> end = {};
     };
+
+    void on_sent(const model::LeaderAndIsrSent& request);
+    void on_leader(const PartitionShadow& partition, const model::BecameLeader& event);
 
     PartitionHistory& shadows_;
     const LossOracle& losses_;

@@ -30,6 +30,8 @@ std::string_view to_string(UndetectedDivergence::Cause cause) {
         case kReusedEpoch:
             return "its leader had lost records, and wrote others at their offsets in the same "
                    "leader epoch";
+        case kDamagedOffset:
+            return "the offset of a batch was damaged on its disk, so its log skips offsets";
     }
     return "";
 }

@@ -33,6 +33,8 @@ struct UndetectedDivergence {
         kCompactedEpoch,
         /// The replica's leader lost records, and continued to write in the same epoch.
         kReusedEpoch,
+        /// The replica loaded a batch whose base offset is damaged, which no checksum covers.
+        kDamagedOffset,
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.

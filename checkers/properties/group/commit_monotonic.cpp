@@ -145,8 +145,12 @@ bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const Commi
     if (!is_own || higher->began < last->event) return true;
     // The consumer sent `higher` after its position had moved back. This is normal if the
     // application was still processing records that it had read before the move.
-    return got_from(*span_of_last, request.offset, span_of_last->assigned, last->event) &&
-           !got_from(*span_of_last, request.offset, last->event, higher->began);
+    const auto was_reached_only_before = [&](std::int64_t offset) {
+        return got_from(*span_of_last, offset, span_of_last->assigned, last->event) &&
+               !got_from(*span_of_last, offset, last->event, higher->began);
+    };
+    // The offset before `higher` can be a transaction marker, which is not delivered.
+    return was_reached_only_before(higher->offset - 1) || was_reached_only_before(request.offset);
 }
 
 std::vector<Regress> find_regressions(const RunState& run) {

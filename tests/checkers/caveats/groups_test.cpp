@@ -197,21 +197,20 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
 
 struct LateHint {
     bool arrives_after_metadata = true;
-    bool is_from_new_replica = false;
+    bool is_about_new_topic = false;
     std::int32_t old_epoch = 3;  // The new topic has epoch 0.
     bool is_epoch_rejected = true;
 };
 
-/// The topic is created again, and broker 2 then names another leader.
+/// Broker 2 names another leader, and the topic is created again.
 std::string wait_after(const LateHint& given) {
     GroupScript script;
-    script.create_log(2);
     script.lead(1, given.old_epoch, 0);
     script.take("consumer-1", 0, model::PositionReason::kReset);
-    script.recreate_topic();
-    if (given.is_from_new_replica) script.create_log(2);
+    if (given.is_about_new_topic) script.recreate_topic();
     const auto hint =
         script.send_response("broker-2", "consumer-1", "Fetch", "FENCED_LEADER_EPOCH");
+    if (!given.is_about_new_topic) script.recreate_topic();
     if (!given.arrives_after_metadata) script.receive(hint);
     script.respond("broker-1", "consumer-1", "Metadata");
     if (given.arrives_after_metadata) script.receive(hint);
@@ -225,7 +224,7 @@ std::string wait_after(const LateHint& given) {
 TEST(GroupCaveats, only_a_late_hint_with_a_higher_epoch_stops_the_reader_of_a_recreated_topic) {
     EXPECT_EQ(wait_after({}), "offset-of-deleted-topic");
     EXPECT_EQ(wait_after({.arrives_after_metadata = false}), "");
-    EXPECT_EQ(wait_after({.is_from_new_replica = true}), "");
+    EXPECT_EQ(wait_after({.is_about_new_topic = true}), "");
     EXPECT_EQ(wait_after({.old_epoch = 0}), "");
     EXPECT_EQ(wait_after({.is_epoch_rejected = false}), "");
 }

@@ -39,11 +39,17 @@ protected:
         return trial.caveats_of_loss(0, 0);
     }
 
+    void send_replicas_without_3(std::int32_t epoch) {
+        znodes.decide(1, epoch, {1, 2, 3});
+        trial.tell("broker-1",
+                   model::LeaderAndIsrSent{
+                       1, 1, 1, "orders", 0, "orders-id", 1, epoch, epoch, {1, 2, 3}, {1, 2}});
+    }
     /// Broker 1 leads with the replicas 1 and 2, although broker 3 is in the ISR. It commits the
     /// record whose offset equals the epoch.
     void commit_without_replica_3(std::int32_t epoch) {
         using model::BrokerId;
-        znodes.decide(1, epoch, {1, 2, 3});
+        send_replicas_without_3(epoch);
         trial.tell("broker-1", model::BecameLeader{BrokerId(1),
                                                    ScriptedTrial::kTopicId,
                                                    model::LeaderEpoch(epoch),
@@ -311,6 +317,14 @@ TEST_F(CaveatsWithZooKeeper, a_replica_that_is_being_removed_may_lack_the_later_
     EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
 }
 
+TEST_F(CaveatsWithZooKeeper, a_replaced_leader_may_learn_late_that_a_replica_is_being_removed) {
+    znodes.reassign({1, 2, 3}, {}, {3});
+    send_replicas_without_3(1);
+    elect_broker_3(2);
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "removed-replica-stays-in-isr");
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, a_leader_that_ignores_a_replica_without_a_reassignment_is_wrong) {
     commit_without_replica_3(1);
     elect_broker_3(2);
@@ -323,9 +337,9 @@ TEST_F(CaveatsWithZooKeeper, a_replica_that_is_being_removed_has_no_excuse_once_
     znodes.decide(1, 2, {1, 2, 3});
     trial.lead(1, 2);
     trial.copy(3, 1, 1);
-    trial.write(2, 1, 2, {1, 2});
+    trial.truncate(3, 1);
     elect_broker_3(3);
-    EXPECT_EQ(trial.caveats_of_loss(2, 2), "");
+    EXPECT_EQ(trial.caveats_of_loss(1, 1), "");
 }
 
 TEST_F(CaveatsWithZooKeeper, a_removed_replica_that_has_left_the_isr_must_not_be_elected) {

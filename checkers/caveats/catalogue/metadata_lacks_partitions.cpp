@@ -48,8 +48,7 @@ const Caveat kMetadataLacksPartitions{
              .reference =
                  "KafkaController.onControllerFailover and ZkMetadataCache.getTopicMetadata. "
                  "In one manual run of the example, Kafka 3.9.2 moved keys too. We know of no "
-                 "documented guarantee "
-                 "about this cache",
+                 "documented guarantee about this cache",
              .versions = "3.9",
              .workaround = "use KRaft, or let the application choose the partition of each record",
              .scenario = "metadata_lacks_partitions"},

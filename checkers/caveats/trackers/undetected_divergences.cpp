@@ -52,9 +52,9 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& event,
         std::ranges::any_of(box_.losses().losses(), is_allowed)) {
         add(partition, broker, Why::kEmptyEnd, event.log_end, now);
     }
-    // Recovery removes a batch with any other damage, together with all later batches.
+    // Of all damage, only a changed base offset can lengthen a log.
     const auto damaged = box_.damage().damaged_at(partition, event.broker);
-    if (shadow && damaged && *damaged < event.log_end && (event.bytes_cut > 0 || end > shadow->end))
+    if (shadow && damaged && end > shadow->end)
         add(partition, broker, Why::kDamagedOffset, *damaged, now);
     if (box_.damage().has_other_log(partition, event.broker, event.path)) {
         add(partition, broker, Why::kSecondLog, 0, now);

@@ -126,6 +126,20 @@ std::string status_of(const Circumstances& given) {
     return script.status(Property::kNoSkip) + ", " + script.status(Property::kAtLeastOnce);
 }
 
+TEST(DamagedOffset, explains_different_replicas_only_if_it_has_lengthened_a_log) {
+    const auto after_loading = [](std::int64_t log_end, bool is_damaged) {
+        DiskScript script(TransactionScript::transactional());
+        script.begin(1);
+        script.put(0, 0);
+        if (is_damaged) script.damage();
+        script.load(1, log_end);
+        return script.caveats(Anomaly::kReplicaInvariant, {.partition = "orders-0"});
+    };
+    EXPECT_EQ(after_loading(65, true), "corrupt-record");
+    EXPECT_EQ(after_loading(1, true), "");
+    EXPECT_EQ(after_loading(65, false), "");
+}
+
 TEST(DamagedMarker, may_hide_its_transaction) {
     EXPECT_EQ(status_of({.damage = Damage::kAfterMarker}),
               "violated corrupt-record, violated corrupt-record");

@@ -195,6 +195,25 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
     EXPECT_EQ(commits_after_kept_offset(false), "violated*");
 }
 
+TEST(GroupCaveats, zookeeper_keeps_the_offset_of_a_deleted_topic_without_a_new_coordinator) {
+    const auto after_lower_commit = [](bool is_in_zookeeper) {
+        RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);
+        for (ConsumerSetup& each : setup.consumers)
+            each.membership->offsets_in_zookeeper = is_in_zookeeper;
+        GroupScript script(std::move(setup));
+        script.write(3);
+        script.write_offset(3, 1, 1);
+        script.recreate_topic();
+        script.write_offset(1, 1, 1);
+        script.end(0);
+        const auto regress = find_regressions(script.judge().run_state()).at(0);
+        const Violation violation = violation_of(regress, script.judge().run_state().ledger());
+        return script.caveats(violation.anomaly, violation.scope, violation.at);
+    };
+    EXPECT_EQ(after_lower_commit(true), "offset-of-deleted-topic");
+    EXPECT_EQ(after_lower_commit(false), "");
+}
+
 struct LateHint {
     bool arrives_after_metadata = true;
     bool is_about_new_topic = false;

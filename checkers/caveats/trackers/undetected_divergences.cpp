@@ -52,7 +52,7 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& event,
         std::ranges::any_of(box_.losses().losses(), is_allowed)) {
         add(partition, broker, Why::kEmptyEnd, event.log_end, now);
     }
-    // Of all damage, only a changed base offset can lengthen a log.
+    // A changed base offset is the only damage that can lengthen a log.
     const auto damaged = box_.damage().damaged_at(partition, event.broker);
     if (shadow && damaged && end > shadow->end)
         add(partition, broker, Why::kDamagedOffset, *damaged, now);

@@ -63,14 +63,15 @@ RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Writte
     if (read) enter_seen_fates(*read);
     const LostMarkers lost = find_lost_markers(logs_.written());
     settle_aborted_before_loss(lost);
+    std::vector<LastOfKey> last_of_keys(partitions());
     for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
         if (compaction_.partitions[partition]) {
-            settle_compacted(partition);
+            last_of_keys[partition] = settle_compacted(partition);
             settle_compacted_before_loss(partition, lost);
         }
         settle_offsets(partition);
     }
-    settle_locations();
+    settle_locations(last_of_keys);
 }
 
 void RecordIndex::number_sends() {
@@ -250,7 +251,7 @@ void RecordIndex::enter_seen_fates(const CommittedRead& read) {
 /// Marks the records that compaction may have deleted. Compaction keeps the last committed record
 /// of each key. It may delete earlier records of the key, and records of aborted transactions. It
 /// deletes an expired tombstone only after it has deleted the earlier values of the key.
-void RecordIndex::settle_compacted(std::uint32_t partition) {
+RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
     OffsetMap<OffsetRow>& rows = offsets_[partition];
     const auto key_of = [&](const OffsetRow& row) {
         return row.send.known() ? sends_.at(row.send).key : kNoNumber;
@@ -262,7 +263,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     // fate. But the replicas that had these records may have compacted them before that.
     const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
-    std::map<std::uint32_t, std::int64_t> last, last_behind;
+    LastOfKey last, last_behind;
     // The keys for which the final read found a value at an earlier offset.
     std::set<std::uint32_t> with_value;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
@@ -276,9 +277,8 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     const std::int64_t cleaned_end = logs_.at(partition).cleaned_end;
     const std::set<std::int64_t> switches = offsets_before_new_leader(log, logs_.at(partition));
     rows.for_each([&](std::int64_t offset, OffsetRow row) {
-        const auto& last_of_key = is_behind(offset) ? last_behind : last;
-        const auto later = last_of_key.find(key_of(row));
-        const bool is_replaced = later != last_of_key.end() && later->second > offset;
+        const LastOfKey& last_of_key = is_behind(offset) ? last_behind : last;
+        const bool is_replaced = sim::optional_at(last_of_key, key_of(row)) > offset;
         const bool is_expired = compaction_.expired_tombstones.contains(row.send);
         if (is_behind(offset)) {
             row.compacted_elsewhere =
@@ -298,6 +298,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
         // the next leader has kept the value and removed only its tombstone.
         if (switches.contains(offset)) with_value.clear();
     });
+    return last;
 }
 
 /// Marks records that compaction deleted on the basis of a committed batch that was later lost. For
@@ -369,7 +370,8 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
 /// deleted it before another broker became the leader. A follower keeps such an older batch if the
 /// leader has already compacted the offset, because the leader then has no record to compare it
 /// with.
-bool RecordIndex::is_compacted_under(const RecordLocation& location, const OffsetRow& row) const {
+bool RecordIndex::is_compacted_under(const RecordLocation& location, const OffsetRow& row,
+                                     const LastOfKey& last) const {
     const WrittenBatch& batch = logs_.written()[location.written];
     const Leadership* successor =
         sim::find_where(logs_.at(location.partition).leaderships(), [&](const Leadership& each) {
@@ -384,16 +386,10 @@ bool RecordIndex::is_compacted_under(const RecordLocation& location, const Offse
     sends_.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t send) {
         if (batch.base + index == location.offset) key = sends_.at({sent.producer, send}).key;
     });
-    bool is_replaced = false;
-    offsets_[location.partition].for_each([&](std::int64_t offset, const OffsetRow& later) {
-        is_replaced |= offset > location.offset && later.fate == OffsetFate::kRead &&
-                       sends_.at(later.send).key == key &&
-                       fate_of(later) != TransactionFate::kAborted;
-    });
-    return key != kNoNumber && is_replaced;
+    return sim::optional_at(last, key) > location.offset;
 }
 
-void RecordIndex::settle_locations() {
+void RecordIndex::settle_locations(const std::vector<LastOfKey>& last_of_keys) {
     for (std::size_t index = 0; index < locations_.size(); ++index) {
         RecordLocation location = locations_[index];
         if (location.partition == kNoNumber) continue;
@@ -414,7 +410,8 @@ void RecordIndex::settle_locations() {
             location.offset >= logs_.partitions()[location.partition].deleted_below() &&
             (!last || location.offset >= last->final_from);
         location.deleted = row->fate == OffsetFate::kDeleted &&
-                           (!is_displaced || is_compacted_under(location, *row)) &&
+                           (!is_displaced ||
+                            is_compacted_under(location, *row, last_of_keys[location.partition])) &&
                            !logs_.loss_before_deletion(location.written, location.offset) &&
                            (location.delivered != kNoEvent || seen_by_all || location.reported);
         location.survives = location.final_read != kNoEvent;

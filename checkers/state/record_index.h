@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string_view>
 #include <vector>
@@ -202,12 +203,15 @@ private:
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_reported();
     void enter_seen_fates(const CommittedRead& read);
-    void settle_compacted(std::uint32_t partition);
+    /// The offset of the last committed record of each key in a partition.
+    using LastOfKey = std::map<std::uint32_t, std::int64_t>;
+    LastOfKey settle_compacted(std::uint32_t partition);
     void settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost);
     void settle_aborted_before_loss(const LostMarkers& lost);
     void settle_offsets(std::uint32_t partition);
-    bool is_compacted_under(const RecordLocation& location, const OffsetRow& row) const;
-    void settle_locations();
+    bool is_compacted_under(const RecordLocation& location, const OffsetRow& row,
+                            const LastOfKey& last) const;
+    void settle_locations(const std::vector<LastOfKey>& last_of_keys);
 
     const Compaction compaction_;
     const bool sees_nodes_;

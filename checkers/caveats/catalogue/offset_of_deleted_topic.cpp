@@ -75,6 +75,12 @@ const state::CommittedOffset* commit_left_at(const Observation& seen,
     return left;
 }
 
+/// Returns true if `commit` is a commit of `position` from before the event `deleted`.
+bool is_old_commit(const state::CommittedOffset* commit, std::int64_t position,
+                   sim::EventId deleted) {
+    return commit && commit->offset == position && commit->written < deleted;
+}
+
 /// Returns true if the group had committed `position` before the event `deleted`, and a coordinator
 /// loaded the group between that event and `used`. A broker removes offsets only once, when it
 /// learns of the deletion, and only for the groups that it coordinates at that moment. A
@@ -85,12 +91,10 @@ bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t
     if (group == state::kNoNumber) return false;
     const state::Commits::OfPartition& commits = seen.ledger().commits().find(group, number);
     const std::string log = seen.run().offsets_partition_of(seen.ledger().group_name(group));
-    const auto is_old = [&](const state::CommittedOffset* commit) {
-        return commit && commit->offset == position && commit->written < deleted;
-    };
     // A replaced coordinator still returns the commits that its successor has lost.
     return seen.ledger().commits().has_loaded(log, deleted, used) &&
-           (is_old(commits.in_force_at(used)) || is_old(commit_left_at(seen, commits, log, used)));
+           (is_old_commit(commits.in_force_at(used), position, deleted) ||
+            is_old_commit(commit_left_at(seen, commits, log, used), position, deleted));
 }
 
 /// Like is_loaded_after(), for a group that stores its offsets in ZooKeeper. Nothing removes these
@@ -104,7 +108,7 @@ bool is_left_in_zookeeper(const Observation& seen, std::uint32_t group, std::uin
     if (group == state::kNoNumber || std::ranges::none_of(seen.setup().consumers, stores_there))
         return false;
     const auto* commit = seen.ledger().commits().find(group, number).in_force_at(used);
-    return commit && commit->offset == position && commit->written < deleted;
+    return is_old_commit(commit, position, deleted);
 }
 
 /// Returns a cause if the topic of partition `number` was deleted and created again, and `group`

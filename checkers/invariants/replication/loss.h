@@ -93,6 +93,12 @@ struct Loss {
     std::optional<sim::EventId> ended_at = std::nullopt;
 
     bool is_legal() const { return cause != Cause::kNone; }
+    /// Returns true if the elected broker was a replica for which the previous leader did not
+    /// wait before it committed records.
+    bool elected_lagging_replica() const {
+        return cause == Cause::kUncleanElection || cause == Cause::kStaleMinIsr ||
+               cause == Cause::kRemovedFromReplicas || cause == Cause::kRemovedButInIsr;
+    }
     /// Returns true if the loss is in the partition with this name. A loss in a deleted topic does
     /// not count once the topic has been created again.
     bool is_in(std::string_view name) const { return partition == name && !ended_at; }

@@ -275,11 +275,7 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& event) {
     for (Loss& loss : losses_) {
-        const bool is_unclean = loss.cause == Loss::Cause::kUncleanElection ||
-                                loss.cause == Loss::Cause::kStaleMinIsr ||
-                                loss.cause == Loss::Cause::kRemovedFromReplicas ||
-                                loss.cause == Loss::Cause::kRemovedButInIsr;
-        if (!is_unclean || !loss.is_in(partition.label) ||
+        if (!loss.elected_lagging_replica() || !loss.is_in(partition.label) ||
             loss.leader_epoch <= event.leader_epoch.value())
             continue;
         // Do not extend the loss if this epoch has had a leader before. A restarted broker may

@@ -169,6 +169,42 @@ TEST(Compaction, a_value_whose_offset_is_deleted_later_is_skipped_only_if_no_cle
     }
 }
 
+enum class Cleaner : std::uint8_t { kBeforeElection, kAfterElection };
+
+/// Broker 3 has an uncommitted record of epoch 0 at offset 0. In epoch 1, broker 1 commits a value
+/// of the key "a" at that offset, and then a value of `second_key`. Broker 3 keeps its old record,
+/// copies only the second value, and is elected. Returns the fate of the first value.
+state::SendFate fate_under_old_record(Cleaner cleaner, const std::string& second_key) {
+    Script script(compacted(true));
+    script.lead(3, 0, 0);
+    script.receiver(3).send(0, {.key = second_key});
+    script.batch(1, {0});
+    script.append(3, 1, 0);
+    script.give_up(1);
+    script.receiver(1).lead(1, 1, 0);
+    for (const std::int64_t number : {1, 2}) {
+        const auto batch = static_cast<std::uint64_t>(number) + 1;
+        script.send(number, {.key = number == 1 ? "a" : second_key});
+        script.batch(batch, {number});
+        script.append(1, batch, number - 1, 1);
+        script.high_watermark(1, number);
+        script.ack(batch, number - 1);
+    }
+    if (cleaner == Cleaner::kBeforeElection) script.compact_follower(2);
+    script.copy(3, 3, 1, 1);
+    script.lead(3, 2, 2);
+    if (cleaner == Cleaner::kAfterElection) script.compact_follower(2);
+    script.final_read(0, 2, {{1, 2}});
+    script.verdict(Property::kAckedSurvives);
+    return script.fate(1);
+}
+
+TEST(Compaction, explains_an_older_record_at_an_offset_only_if_it_emptied_the_offset_in_time) {
+    EXPECT_EQ(fate_under_old_record(Cleaner::kBeforeElection, "a"), state::SendFate::kDeleted);
+    EXPECT_EQ(fate_under_old_record(Cleaner::kAfterElection, "a"), state::SendFate::kLost);
+    EXPECT_EQ(fate_under_old_record(Cleaner::kBeforeElection, "b"), state::SendFate::kLost);
+}
+
 TEST(Compaction, is_for_topics_that_ask_for_it) {
     Script script(compacted(false));
     write_three(script);

@@ -83,6 +83,12 @@ class Units(unittest.TestCase):
         self.shell("mv code/hot.cpp code/moved.cpp")
         self.assertIn("code/hot.cpp is in no unit", self.shell("./assize", 70))
 
+    def test_a_precompiled_header_is_rebuilt_after_an_upgrade_that_keeps_old_dates(self):
+        self.shell("./assize", 11)
+        self.shell("sed -i s/10/100/ code/base.h && touch -d 2020-01-01 code/base.h")
+        self.shell("sed -i s/1/2/ code/cold.cpp")
+        self.shell("./assize", 102)
+
     def test_clones_share_objects_until_a_precompiled_header_changes(self):
         self.shell("./assize", 11)
         self.shell("git clone . ../second && ccache --zero-stats")

@@ -22,11 +22,9 @@ USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 # Replacements for the tools. They log to $TREE/calls and read files that tests create: `absent`
 # (packages that are not installed), `broken` (the build fails), `changed` (the build has work),
 # `slow` (the build stays in its second step for as long as the file exists), `locked` (the next
-# installation does not get apt's lock), `sudoer` (sudo needs no password), `new_libc` (the next
-# installation upgrades the C library).
+# installation does not get apt's lock), `sudoer` (sudo needs no password).
 TOOLS = {
     "dpkg-query": """
-        if [ "$*" = "-W libc6-dev" ]; then cat $TREE/libc 2>/dev/null; exit; fi
         shift 2
         for package; do
             grep -qx "$package" $TREE/absent 2>/dev/null || echo "installed $package"
@@ -35,7 +33,6 @@ TOOLS = {
         echo "apt-get $*" >>$TREE/calls
         [ $1 != update ] || exit 0
         if rm $TREE/locked 2>/dev/null; then echo 'E: Could not get lock /lock.' >&2; exit 100; fi
-        mv $TREE/new_libc $TREE/libc 2>/dev/null
         rm -f $TREE/absent""",
     "sudo": """
         if [ "$1" != -n ] && read password && [ $password = secret ]; then touch $TREE/sudoer; fi
@@ -507,19 +504,6 @@ class Packages(Tree):
             shutil.rmtree(self.tree / "build", ignore_errors=True)
             self.run_it("doctor")
             self.assertEqual(self.calls().count("systemctl disable --now prometheus"), times)
-
-    def test_precompiled_headers_are_deleted_only_if_the_c_library_is_upgraded(self):
-        (self.tree / "sudoer").touch()
-        header = self.tree / "build/debug/cmake_pch.hxx.pch"
-        header.parent.mkdir(parents=True)
-        for is_upgraded in False, True:
-            header.touch()
-            shutil.rmtree(self.tree / "build/release", ignore_errors=True)
-            (self.tree / "absent").write_text("libfmt-dev\n")
-            if is_upgraded:
-                (self.tree / "new_libc").write_text("libc6-dev 2.99\n")
-            self.run_it("doctor")
-            self.assertEqual(header.exists(), not is_upgraded)
 
     def test_a_user_with_sudo_installs_what_is_missing(self):
         (self.tree / "sudoer").touch()

@@ -23,18 +23,35 @@ LIST = ROOT / "cmake/hot_sources.txt"
 # Commands of the program, each with its weight. The swarm reaches most of the model and of the
 # checkers. The seeds differ from those with which we measure the speed.
 TRAINING = {
-    "hunt --runs 150 --seed 5000 --budget 1h --no-shrink": 1.0,
-    "hunt leader_crash exactly_once_pipeline --runs 4 --seed 5000 --budget 1h": 0.3,
-    "serve --port 0 -- sh -c 'seq -f %0100.0f 200000 | kcat -P -t load -X batch.size=16384"
+    "hunt --runs 600 --seed 5000 --budget 1h --no-shrink": 1.0,
+    "hunt leader_crash exactly_once_pipeline --runs 40 --seed 5000 --budget 1h": 0.2,
+    "serve --port 0 -- sh -c 'seq -f %0100.0f 1000000 | kcat -P -t load -X batch.size=16384"
     " -b $KAFKA_BOOTSTRAP_SERVERS && kcat -C -e -t load -b $KAFKA_BOOTSTRAP_SERVERS'": 0.5,
     "run acks_one_loses": 0.05,
+    "run crash_between_commits": 0.05,
     "run exactly_once_pipeline": 0.1,
+    "run stale_replica_elected": 0.05,
+}
+# A small hot source must get several samples, or chance decides whether it stays hot.
+SAMPLES_PER_SECOND = 4999
+# The hot sources that the profile cannot find.
+UNSEEN = {
+    # These instantiate the handlers that a Router calls, whose time is counted for sim/trace.cpp.
+    "checkers/caveats/trackers/trackers.cpp",
+    "checkers/check.cpp",
+    "checkers/explain/causes/causes.cpp",
+    "checkers/explain/sufficiency/sufficient_causes.cpp",
+    "checkers/invariants/white_box.cpp",
+    # The training has no service.
+    "scenarios/serve/gateway/service_links.cpp",
+    "scenarios/serve/sockets/service_commands.cpp",
+    "scenarios/serve/sockets/service_relay.cpp",
 }
 # Optimised code is about this many times faster.
 SPEEDUP = 8
 # A source is hot if optimising it saves this share of the training's time for each kB of its text.
 # We add one kB, because even a small source instantiates templates.
-MIN_SAVING_PER_KB = 0.0002
+MIN_SAVING_PER_KB = 0.0001
 
 
 def output_of(*command: object, **options: object) -> str:
@@ -44,9 +61,9 @@ def output_of(*command: object, **options: object) -> str:
 def sample_stacks(arguments: str) -> list[list[str]]:
     """Runs the program. Returns the addresses of each sampled call stack, the innermost first."""
     with tempfile.TemporaryDirectory() as folder:
-        done = subprocess.run(f'perf record -q -N -g -F 499 -e cpu-clock:u "$ASSIZE" {arguments}',
-                              shell=True, cwd=folder, env=os.environ | {"ASSIZE": str(PROGRAM)},
-                              stdout=subprocess.DEVNULL)
+        record = f"perf record -q -N -g -F {SAMPLES_PER_SECOND} -e cpu-clock:u"
+        done = subprocess.run(f'{record} "$ASSIZE" {arguments}', shell=True, cwd=folder,
+                              env=os.environ | {"ASSIZE": str(PROGRAM)}, stdout=subprocess.DEVNULL)
         if done.returncode not in (0, 1, 2):  # Any verdict is good for the training.
             done.check_returncode()
         text = output_of("perf", "script", "--no-inline", "-F", "ip,dso", cwd=folder)
@@ -95,8 +112,9 @@ def main():
         print(f"assize {arguments}", flush=True)
         for source, share in savings(samples_by_source(arguments), hot).items():
             saved[source] += weight * share
-    chosen = sorted(include_path(source) for source, share in saved.items()
-                    if share >= MIN_SAVING_PER_KB * (os.path.getsize(source) / 1000 + 1))
+    chosen = sorted(UNSEEN | {
+        include_path(source) for source, share in saved.items()
+        if share >= MIN_SAVING_PER_KB * (os.path.getsize(source) / 1000 + 1)})
     LIST.write_text("\n".join(["# Written by cmake/hot_sources.py.", *chosen, ""]))
     print(f"{len(chosen)} sources are hot, and {len(set(chosen) - hot)} of them are new")
 

@@ -44,8 +44,8 @@ assize_events(assize_scenarios plan/events.tsv)
 
 assize_precompile(
   assize_scenarios fstream nlohmann/json.hpp checkers/core/run_config.h model/cluster.h
-  model/events.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
-  scenarios/run/run_folder.h)
+  model/events.h reports/document/document.h reports/trace/event_log.h scenarios/plan/scenario.h
+  scenarios/run/run.h scenarios/run/run_folder.h scenarios/run/target/world.h)
 
 # The cache keeps what supervised JVMs have written for each state of this code
 # (docs/internals/adr/0033).

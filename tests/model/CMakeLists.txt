@@ -1,7 +1,8 @@
 assize_test_headers(
-  assize::model nlohmann/json.hpp rapidcheck/gtest.h model/events.h model/log/partition_log.h
-  model/metadata/delta.h model/rpc/client.h model/rpc/server.h model/wire/messages/fetch.h
-  model/wire/messages/metadata.h model/wire/messages/produce.h sim/simulation.h)
+  assize::model nlohmann/json.hpp rapidcheck/gtest.h checkers/invariants/white_box.h model/cluster.h
+  model/events.h model/log/partition_log.h model/metadata/delta.h model/rpc/client.h
+  model/rpc/server.h model/wire/messages/fetch.h model/wire/messages/metadata.h
+  model/wire/messages/produce.h sim/simulation.h)
 
 # All messages of the schema in one table, without their types.
 set(all_messages "${PROJECT_BINARY_DIR}/generated/tests/all_messages.cpp")

@@ -104,7 +104,7 @@ void add_common_options(CLI::App& line, CommonOptions& common) {
         ->type_name("FOLDER")
         ->allow_extra_args(false);
     line.add_option("--allow-setting", permissions().settings,
-                    "Pass this setting to Kafka, although it names a class or a file")
+                    "Pass this setting to Kafka, although it is unknown or names a class or a file")
         ->type_name("KEY")
         ->allow_extra_args(false);
     line.set_version_flag("--version", version_line(), "Print the version and exit");

@@ -173,8 +173,8 @@ enum class Cleaner : std::uint8_t { kBeforeElection, kAfterElection };
 
 /// Broker 3 has an uncommitted record of epoch 0 at offset 0. In epoch 1, broker 1 commits a value
 /// of the key "a" at that offset, and then a value of `second_key`. Broker 3 keeps its old record,
-/// copies only the second value, and is elected. Returns the fate of the first value.
-state::SendFate fate_under_old_record(Cleaner cleaner, const std::string& second_key) {
+/// copies only the second value, and is elected. Returns true if the first value counts as lost.
+bool is_lost_under_old_record(Cleaner cleaner, const std::string& second_key) {
     Script script(compacted(true));
     script.lead(3, 0, 0);
     script.receiver(3).send(0, {.key = second_key});
@@ -195,14 +195,15 @@ state::SendFate fate_under_old_record(Cleaner cleaner, const std::string& second
     script.lead(3, 2, 2);
     if (cleaner == Cleaner::kAfterElection) script.compact_follower(2);
     script.final_read(0, 2, {{1, 2}});
-    script.verdict(Property::kAckedSurvives);
-    return script.fate(1);
+    script.finish();
+    const state::Ledger& ledger = script.judge().run_state().ledger();
+    return ledger.record_index().is_lost(ledger.sends().find("producer-1/1"));
 }
 
 TEST(Compaction, explains_an_older_record_at_an_offset_only_if_it_emptied_the_offset_in_time) {
-    EXPECT_EQ(fate_under_old_record(Cleaner::kBeforeElection, "a"), state::SendFate::kDeleted);
-    EXPECT_EQ(fate_under_old_record(Cleaner::kAfterElection, "a"), state::SendFate::kLost);
-    EXPECT_EQ(fate_under_old_record(Cleaner::kBeforeElection, "b"), state::SendFate::kLost);
+    EXPECT_FALSE(is_lost_under_old_record(Cleaner::kBeforeElection, "a"));
+    EXPECT_TRUE(is_lost_under_old_record(Cleaner::kAfterElection, "a"));
+    EXPECT_TRUE(is_lost_under_old_record(Cleaner::kBeforeElection, "b"));
 }
 
 TEST(Compaction, is_for_topics_that_ask_for_it) {

@@ -264,33 +264,19 @@ private:
         }
     }
 
-    struct LateLeader {
-        std::string name;
-        TimeSpan wait;  // From its election to the end of the outage.
-    };
-
-    /// Returns the broker that was elected last during the outage `span`, if it took long to start
-    /// leading although it was running and there was a controller.
-    std::optional<LateLeader> late_leader_in(const Outages::Partition& partition,
-                                             TimeSpan span) const {
-        const auto next = partition.elected.upper_bound(span.to);
-        if (next == partition.elected.begin()) return std::nullopt;
-        const auto& [elected_at, broker] = *std::prev(next);
-        const LateLeader late{setup_.node_name(broker), {elected_at, span.to}};
-        if (elected_at < span.from || late.wait.length() <= kNoticedWait ||
-            times.absence_of(late.name, late.wait) || is_mostly(Kind::kNoController, "", late.wait))
-            return std::nullopt;
-        return late;
-    }
-
     OutageCause why_no_leader(const Outages::Partition& partition, const ReplicationKeys& keys,
                               TimeSpan span) const {
-        const std::optional<LateLeader> late = late_leader_in(partition, span);
-        if (!late) return why_none_was_elected(partition, keys, span);
-        OutageCause cause = why_none_was_elected(partition, keys, {span.from, late->wait.from});
+        const auto election = partition.last_election_in(span);
+        if (!election) return why_none_was_elected(partition, keys, span);
+        const std::string elected = setup_.node_name(election->broker);
+        const TimeSpan late{election->at, span.to};
+        if (late.length() <= kNoticedWait || times.absence_of(elected, late) ||
+            is_mostly(Kind::kNoController, "", late))
+            return why_none_was_elected(partition, keys, span);
+        OutageCause cause = why_none_was_elected(partition, keys, {span.from, late.from});
         cause.text += fmt::format("; then {} was elected, but did not take over for {} ms{}",
-                                  late->name, sim::whole_ms(late->wait.length()),
-                                  faults.hits("stall_thread", late->name, late->wait)
+                                  elected, sim::whole_ms(late.length()),
+                                  faults.hits("stall_thread", elected, late)
                                       ? ", while one of its threads was stalled"
                                       : "");
         return cause;

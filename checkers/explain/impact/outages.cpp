@@ -39,6 +39,13 @@ const Outages::State& Outages::Partition::state_at(sim::Instant at) const {
         std::ranges::upper_bound(states.begin() + 1, states.end(), at, {}, &State::since));
 }
 
+std::optional<Outages::Partition::Election> Outages::Partition::last_election_in(
+    TimeSpan span) const {
+    const auto next = elected.upper_bound(span.to);
+    if (next == elected.begin() || std::prev(next)->first < span.from) return std::nullopt;
+    return Election{std::prev(next)->first, std::prev(next)->second};
+}
+
 void Outages::on_event(const Events& event) {
     if (!event.emitter) return;
     if (event.as<model::BatchAppended>() || event.as<model::HighWatermarkMoved>()) {

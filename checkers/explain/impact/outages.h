@@ -97,6 +97,12 @@ public:
         bool awaits_log = false;  // The log of `last_leader` does not say yet that it leads.
 
         const State& state_at(sim::Instant at) const;
+        struct Election {
+            sim::Instant at;
+            std::int32_t broker;
+        };
+        /// Returns the last entry of `elected` within `span`, including both of its ends.
+        std::optional<Election> last_election_in(TimeSpan span) const;
     };
     /// A consumer group, as reported by its coordinators.
     struct Group {

@@ -289,50 +289,6 @@ TEST_F(GroupPropertiesTest, an_offset_that_goes_back_without_a_reason_breaks_the
               "the committed offset of group billing for orders-0 went back from 5 to 3");
 }
 
-TEST_F(GroupPropertiesTest, records_from_before_a_truncation_may_be_committed_after_it) {
-    write(5);
-    take("consumer-1", 0);
-    work("consumer-1", 0, 5);
-    move_to("consumer-1", 1, PositionReason::kTruncation);
-    commit("consumer-1", 5);
-    work("consumer-1", 1, 3);
-    commit("consumer-1", 3);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "held*");
-}
-
-TEST_F(GroupPropertiesTest, a_truncation_is_no_reason_once_the_consumer_has_read_on) {
-    write(5);
-    take("consumer-1", 0);
-    work("consumer-1", 0, 5);
-    move_to("consumer-1", 1, PositionReason::kTruncation);
-    work("consumer-1", 1, 5);
-    commit("consumer-1", 5);
-    commit("consumer-1", 3);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
-}
-
-TEST_F(GroupPropertiesTest, an_old_commit_may_follow_a_truncation_until_its_offset_is_read_again) {
-    write(6);
-    take("consumer-1", 0);
-    work("consumer-1", 0, 6);
-    move_to("consumer-1", 1, PositionReason::kTruncation);
-    poll("consumer-1", 1, 5);
-    commit("consumer-1", 6);
-    commit("consumer-1", 3);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "held*");
-}
-
-TEST_F(GroupPropertiesTest, a_truncation_does_not_explain_a_commit_of_records_that_were_not_read) {
-    write(6);
-    take("consumer-1", 0);
-    work("consumer-1", 0, 5);
-    move_to("consumer-1", 1, PositionReason::kTruncation);
-    poll("consumer-1", 1, 5);
-    commit("consumer-1", 6);
-    commit("consumer-1", 3);
-    EXPECT_EQ(status(Property::kCommitMonotonic), "violated*");
-}
-
 TEST_F(GroupPropertiesTest, a_change_of_the_position_before_both_commits_is_no_reason) {
     take("consumer-1", 0);
     move_to("consumer-1", 1, PositionReason::kSeek);

@@ -90,6 +90,27 @@ void add_corrupt_quorum_followers(Observation& seen) {
     }
 }
 
+/// Finds the brokers that took a damaged epoch from their own metadata log when they started. The
+/// checksum does not cover the epoch of a batch either. The leader rejects each fetch from a later
+/// epoch than its own, and a node that is not a voter cannot start an election.
+/// Source: Kafka, QuorumState.initialize.
+void add_corrupt_quorum_epochs(Observation& seen) {
+    const WhiteBox& box = seen.run().white_box();
+    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
+    if (!logs) return;
+    for (const auto& [node, log] : logs->replicas) {
+        if (!box.quorum().is_ahead_of_voters(node.value()) ||
+            !box.damage().damaged_at(*logs, node.value()))
+            continue;
+        const std::string name = seen.setup().node_name(node.value());
+        add_stuck_node(seen, name,
+                       seen.after_healing(fmt::format(
+                           "the metadata log is damaged on the disk of {}, which now has a later "
+                           "epoch than all controllers",
+                           name)));
+    }
+}
+
 /// Finds consumers that are stuck on a corrupt record of a follower. After a checksum error, a
 /// consumer keeps fetching from the same preferred read replica (KIP-392).
 void add_corrupt_followers(Observation& seen) {
@@ -195,6 +216,7 @@ void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
     add_corrupt_quorum_leader(seen);
     add_corrupt_quorum_followers(seen);
+    add_corrupt_quorum_epochs(seen);
     add_corrupt_followers(seen);
     add_divergence(seen, UndetectedDivergence::Cause::kDamagedOffset);
     for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders()) {
@@ -206,18 +228,20 @@ void observe_corrupt_record(Observation& seen) {
 }  // namespace
 
 const Caveat kCorruptRecord{
-    .info = {.id = "corrupt-record",
-             .kind = CaveatKind::kOutsideFaultModel,
-             .evidence = Evidence::kSource,
-             .summary =
-                 "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
-                 "and consumers that read from this replica stop at the corrupt record. A group "
-                 "coordinator that loads the record can return an older committed offset. If the "
-                 "damage changes the offset of a batch, the replicas diverge",
-             .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
-             .versions = "trunk of October 2024",
-             .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
-             .scenario = "corrupt_record"},
+    .info =
+        {.id = "corrupt-record",
+         .kind = CaveatKind::kOutsideFaultModel,
+         .evidence = Evidence::kSource,
+         .summary =
+             "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
+             "and consumers that read from this replica stop at the corrupt record. A group "
+             "coordinator that loads the record can return an older committed offset. If the "
+             "damage changes the offset of a batch, the replicas diverge. If it raises the epoch "
+             "of a batch in a broker's metadata log, the broker cannot start",
+         .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
+         .versions = "trunk of October 2024",
+         .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
+         .scenario = "corrupt_record"},
     .explains = kOfDivergence | kDirtyReads | kOfUnreadCommits |
                 Anomalies{Anomaly::kNoRecovery, Anomaly::kLateSend, Anomaly::kPollSkip,
                           Anomaly::kSkippedProcessing},

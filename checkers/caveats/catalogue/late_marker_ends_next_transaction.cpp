@@ -21,7 +21,9 @@ std::vector<std::uint32_t> open_at(const LateMarkers::Marker& marker, const stat
         open.push_back(i);
     }
     std::erase_if(open, [&](std::uint32_t i) {
-        const bool was_over = all[i].end_began != state::kNoEvent && all[i].end_began < marker.sent;
+        // The application can ask to end the next transaction while the marker is being retried.
+        const bool was_over =
+            all[i].end_began != state::kNoEvent && all[i].end_began < marker.decided;
         return was_over || all[i].producer_epoch != marker.producer_epoch;
     });
     return open;

@@ -14,7 +14,10 @@ void LateMarkers::on_event(const Events& event) {
     } else if (const auto* sent = event.as<model::TransactionMarkersSent>()) {
         on(*sent, event.id);
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
+        if (changed->to.starts_with("Prepare"))
+            decisions_.insert_or_assign(changed->producer_id, event.id);
         if (!changed->to.starts_with("Complete")) return;
+        decisions_.erase(changed->producer_id);
         std::vector<Marker>& markers = unserved_[changed->producer_id];
         std::erase_if(markers, [](const Marker& each) { return each.retried.value() == 0; });
         for (Marker& each : markers) {
@@ -25,12 +28,13 @@ void LateMarkers::on_event(const Events& event) {
 
 void LateMarkers::on(const model::TransactionMarkersSent& payload, sim::EventId event) {
     std::vector<Marker>& markers = unserved_[payload.producer_id];
+    const sim::EventId decided = sim::value_or(decisions_, payload.producer_id, event);
     for (const std::string& partition : names_in(payload.partitions)) {
         for (Marker& each : markers) {
             if (each.retried.value() == 0 && each.partition == partition) each.retried = event;
         }
         markers.push_back({std::string(payload.transactional_id), partition, payload.broker,
-                           payload.producer_epoch, payload.commit, event});
+                           payload.producer_epoch, payload.commit, decided, event});
     }
 }
 

@@ -28,6 +28,8 @@ public:
         std::int32_t broker;
         std::int64_t producer_epoch;
         bool commit;
+        /// The decision to end the transaction, or `sent` if no event shows that decision.
+        sim::EventId decided;
         sim::EventId sent;
         // The following events are 0 until they have happened.
         sim::EventId retried{0};
@@ -50,6 +52,7 @@ private:
     const sim::Trace& trace_;
     const TransactionChecker& coordinators_;
     std::map<std::int64_t, std::vector<Marker>> unserved_;  // By producer id, oldest first.
+    std::map<std::int64_t, sim::EventId> decisions_;        // The latest one, by producer id.
     std::vector<Marker> late_;
 };
 

@@ -107,6 +107,17 @@ void RequestGuards::forget(const sim::Event& event, std::initializer_list<EpochK
     }
 }
 
+/// Called when a group is deleted or changes its protocol. A classic group accepts OffsetFetch with
+/// any member epoch, and so does a coordinator that no longer has the group.
+/// Source: Kafka, ClassicGroup.validateOffsetFetch.
+void RequestGuards::forget_members(const sim::Event& event, std::string_view group) {
+    const std::string suffix = fmt::format(" of {}", group);
+    std::erase_if(known_, [&](const auto& entry) {
+        const auto& [life, kind, of] = entry.first;
+        return life == life_of(event) && kind == EpochKind::kMember && of.ends_with(suffix);
+    });
+}
+
 void RequestGuards::on_state(const States& event) {
     using enum EpochKind;
     if (!event.emitter) return;
@@ -124,6 +135,7 @@ void RequestGuards::on_state(const States& event) {
         // With the new protocol, a member may be behind the epoch of its group.
         learn(event, kGeneration, group->group,
               group->protocol == "classic" ? group->generation : -1);
+        if (group->to == "Dead") forget_members(event, group->group);
     } else if (const auto* member = event.as<MemberAssigned>()) {
         learn(event, kMember, fmt::format("{} of {}", member->member, member->group),
               member->generation);

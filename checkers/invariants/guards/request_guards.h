@@ -53,6 +53,7 @@ private:
     Known& learn(const sim::Event& event, model::EpochKind kind, std::string_view of,
                  std::int64_t epoch);
     void forget(const sim::Event& event, std::initializer_list<model::EpochKind> kinds);
+    void forget_members(const sim::Event& event, std::string_view group);
     const Known* newer_than(const KeyView& key, std::int64_t epoch, sim::EventId received_at,
                             std::string_view api) const;
 

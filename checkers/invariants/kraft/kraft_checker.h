@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -47,6 +48,16 @@ public:
     /// Returns the leader of the highest epoch that has had a leader.
     std::optional<std::int32_t> latest_leader() const {
         return leaders_.empty() ? std::nullopt : std::optional(leaders_.rbegin()->second);
+    }
+    /// Returns true if the node is in a later epoch than every voter.
+    bool is_ahead_of_voters(std::int32_t node) const {
+        const auto epoch_of = [&](std::int32_t id) {
+            const Node* known = sim::lookup(nodes_, id);
+            return known ? known->epoch : 0;
+        };
+        return !voters_.empty() && std::ranges::all_of(voters_, [&](std::int32_t voter) {
+            return epoch_of(voter) < epoch_of(node);
+        });
     }
     /// Returns the end offset of the known committed records.
     std::int64_t committed_end() const { return committed_end_; }

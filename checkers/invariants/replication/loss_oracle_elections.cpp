@@ -88,7 +88,10 @@ bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) c
 void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
     const auto note_unclean = [&](Loss::Cause cause, std::int64_t from) {
-        ghost.unclean = Unclean{.at = state.decided_at, .cause = cause, .from = from};
+        // No broker has led since an earlier decision. If that decision allows a larger loss, it
+        // remains the cause.
+        if (!ghost.unclean || from <= ghost.unclean->from)
+            ghost.unclean = Unclean{.at = state.decided_at, .cause = cause, .from = from};
         ghost.last_unclean_epoch = state.leader_epoch;
     };
     const auto known =

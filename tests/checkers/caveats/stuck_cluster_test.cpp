@@ -281,6 +281,36 @@ TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that
     EXPECT_EQ(caveats_of_send("producer-1"), "") << "it has a producer id";
 }
 
+TEST_F(RecoveryAfterFaults,
+       damaged_metadata_stops_a_broker_that_is_ahead_of_the_epoch_of_the_voters) {
+    constexpr const char* kLog = "__cluster_metadata-0";
+    const auto start_in = [&](std::int32_t node, std::int32_t epoch) {
+        using model::KraftRole;
+        const std::string name = ScriptedTrial::broker_name(node);
+        trial.tell(name, ScriptedReplicaLog{node, "", kLog}.loaded({.log_end = 2}), kLog);
+        model::KraftStarted started{};
+        started.node = node;
+        started.voters = {1};
+        trial.tell(name, started, kLog);
+        trial.tell(
+            name,
+            model::KraftStateChanged{node, KraftRole::kUnattached, 0, KraftRole::kUnattached, epoch,
+                                     std::nullopt, std::nullopt, model::KraftReason::kStarted},
+            kLog);
+    };
+    const auto caveats_of = [&](const char* node) {
+        return trial.caveats(Anomaly::kNoRecovery, {.node = node});
+    };
+    start_in(1, 1);
+    start_in(2, 1);
+    start_in(3, 65);
+    trial.rot("broker-2");
+    EXPECT_EQ(caveats_of("broker-2"), "") << "it has the epoch of the voter";
+    EXPECT_EQ(caveats_of("broker-3"), "") << "its disk is intact";
+    trial.rot("broker-3");
+    EXPECT_EQ(caveats_of("broker-3"), "corrupt-record");
+}
+
 TEST_F(RecoveryAfterFaults, writes_are_rejected_only_if_fewer_replicas_run_than_the_minimum) {
     trial.crash("broker-3");
     trial.decide({.isr = {1}});

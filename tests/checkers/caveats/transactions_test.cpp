@@ -110,6 +110,38 @@ TEST(TransactionCaveats, only_a_marker_that_its_retry_has_overtaken_may_end_the_
         << "the leader has to refuse an old epoch";
 }
 
+TEST(TransactionCaveats, a_late_marker_may_end_a_transaction_whose_end_was_asked_for_before_it) {
+    TransactionScript script(with_transaction_version(1));
+    const auto append_abort = [&](std::int64_t offset) {
+        script.control(1, offset);
+        script.tell_log(1, model::TxnMarkerAppended{1, "orders-id", offset, 1000, 1, 0, false});
+        script.high_watermark(1, offset + 1);
+    };
+    script.begin(1);
+    script.put(0, 0);
+    script.ask_for_end(false);
+    script.state({"Ongoing", "PrepareAbort"});
+    script.tell_end(false, model::TransactionOutcome::kDone, "");
+    script.begin(2, 1);
+    script.send(1);
+    script.ask_for_end(true);
+    for (int i = 0; i < 2; ++i) {
+        script.tell(
+            "broker-2",
+            model::TransactionMarkersSent{"id of producer-1", 1000, 1, 0, false, "orders-0", 1},
+            {});
+    }
+    append_abort(1);
+    script.state({"PrepareAbort", "CompleteAbort"});
+    script.batch(2, {1});
+    script.write(2, 2);
+    script.ack(2, 2);
+    append_abort(3);
+    script.tell_end(true, model::TransactionOutcome::kDone, "");
+    script.marker(4, true);
+    EXPECT_EQ(script.status(Property::kAtomicity), "violated* late-marker-ends-next-transaction");
+}
+
 /// The record of an aborted transaction is committed with the next one.
 std::string atomicity_after_write(std::int32_t version, bool is_late) {
     TransactionScript script(with_transaction_version(version));

@@ -190,6 +190,16 @@ TEST_F(GuardsTest, a_member_may_repeat_only_its_previous_epoch) {
     EXPECT_EQ(broken(), "stale_generation_rejected");
 }
 
+TEST_F(GuardsTest, the_epoch_of_a_member_counts_only_until_its_group_is_deleted) {
+    for (const char* group : {"billing", "audit"})
+        script.tell(1, MemberAssigned{group, "ann", 0, 5, ""});
+    script.tell(1, GroupStateChanged{"billing", "consumer", 0, "Empty", "Dead", 6, 0, "test"});
+    accept("OffsetFetch", {EpochKind::kMember, "ann of billing", 4});
+    EXPECT_EQ(broken(), "");
+    accept("OffsetFetch", {EpochKind::kMember, "ann of audit", 4});
+    EXPECT_EQ(broken(), "stale_generation_rejected");
+}
+
 TEST_F(GuardsTest, an_end_of_a_transaction_may_be_repeated_until_the_next_one_begins) {
     write_transaction("CompleteCommit", 5);
     accept("EndTxn", {EpochKind::kProducer, "7", 4});

@@ -51,7 +51,7 @@ UNSEEN = {
 SPEEDUP = 8
 # A source is hot if optimising it saves this share of the training's time for each kB of its text.
 # We add one kB, because even a small source instantiates templates.
-MIN_SAVING_PER_KB = 0.0002
+MIN_SAVING_PER_KB = 0.0001
 
 
 def output_of(*command: object, **options: object) -> str:

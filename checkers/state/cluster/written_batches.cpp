@@ -101,6 +101,7 @@ void WrittenBatches::on(const model::LogCreated& payload, Partition& partition,
     if (is_unused_log(partition, replica)) previous = std::move(replica.cut);
     replica =
         Replica{.cut = std::move(previous), .log_start = payload.log_start, .created = event.id};
+    if (partition.topic_deletion()) restore_replaced_logs(partition);
 }
 
 void WrittenBatches::on(const model::LogLoaded& payload, Partition& partition,

@@ -186,17 +186,26 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
 }
 
 /// Adds the consequences of a group coordinator that loaded a damaged log. It does not verify
-/// checksums, and it ignores a record whose key has an unknown version. An older commit then stays
-/// in force. Only the lowest damaged offset is known, so each commit from there on may be affected.
-/// Source: Kafka 3.9, GroupMetadataManager.doLoadGroupsAndOffsets.
-void add_unread_commits(Observation& seen, const UnreadMarkers::Leader& leader) {
+/// checksums. It ignores a record whose key has an unknown version, and it stores an offset whose
+/// key has changed under the wrong key. It then has too few or too many offsets, and an older
+/// commit stays in force. Only the lowest damaged offset is known, so each commit from there on may
+/// be affected.
+/// Source: Kafka 3.9, GroupMetadataManager.doLoadGroupsAndOffsets; Kafka,
+/// CoordinatorLoaderImpl.processMemoryRecords.
+void add_unread_commits(Observation& seen, const DamagedOffsetLoads::Load& load) {
+    const Cause cause{
+        load.event,
+        fmt::format("{} loaded the committed offsets from {}, which is damaged on its "
+                    "disk at offset {} or later",
+                    seen.setup().node_name(load.broker), load.partition, load.damaged_at)};
+    seen.add({Anomaly::kReplicaInvariant}, {.partition = load.partition}, cause, load.event);
     const state::Ledger& ledger = seen.ledger();
     ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
                                   const state::Commits::OfPartition& commits) {
-        if (seen.run().offsets_partition_of(ledger.group_name(group)) != leader.partition) return;
+        if (seen.run().offsets_partition_of(ledger.group_name(group)) != load.partition) return;
         std::int64_t highest = -1;
         for (const state::CommittedOffset& each : commits.written) {
-            if (each.written_at >= leader.damaged_at && each.written < leader.read_at)
+            if (each.written_at >= load.damaged_at && each.written < load.event)
                 highest = std::max(highest, each.offset);
         }
         if (highest < 0) return;
@@ -204,11 +213,7 @@ void add_unread_commits(Observation& seen, const UnreadMarkers::Leader& leader) 
                  {.partition = ledger.partition_name(partition),
                   .offsets = {-1, highest},
                   .group = ledger.group_name(group)},
-                 {leader.since,
-                  fmt::format("{} loaded the committed offsets from {}, which is damaged on its "
-                              "disk at offset {} or later",
-                              seen.setup().node_name(leader.broker), leader.partition,
-                              leader.damaged_at)});
+                 cause);
     });
 }
 
@@ -219,10 +224,10 @@ void observe_corrupt_record(Observation& seen) {
     add_corrupt_quorum_epochs(seen);
     add_corrupt_followers(seen);
     add_divergence(seen, UndetectedDivergence::Cause::kDamagedOffset);
-    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders()) {
+    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
         add_unread_markers(seen, leader);
-        add_unread_commits(seen, leader);
-    }
+    for (const auto& load : seen.trackers().white_box.damaged_offset_loads.all())
+        add_unread_commits(seen, load);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checkers/caveats/trackers/damaged_offset_loads.h"
 #include "checkers/caveats/trackers/forgotten_records.h"
 #include "checkers/caveats/trackers/leaderless_markers.h"
 #include "checkers/caveats/trackers/removed_elr_members.h"
@@ -22,6 +23,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
           removed_elr_members(box.history().partitions, box.losses()),
           removed_isr_members(box.history().partitions, box.losses()),
           divergences(box),
+          damaged_offset_loads(box),
           forgotten_records(box.transactions()),
           leaderless_markers(box.transactions()) {
         box.set_trackers(*this);
@@ -32,6 +34,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
         router.add(removed_elr_members);
         router.add(removed_isr_members);
         router.add<&UndetectedDivergences::on_log>(divergences);
+        router.add(damaged_offset_loads);
     }
     void add_after_logs(Router& router) override {
         router.add<&UndetectedDivergences::on_transaction>(divergences);
@@ -81,6 +84,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     RemovedElrMembers removed_elr_members;
     RemovedIsrMembers removed_isr_members;
     UndetectedDivergences divergences;
+    DamagedOffsetLoads damaged_offset_loads;
     ForgottenRecords forgotten_records;
     LeaderlessMarkers leaderless_markers;
 };

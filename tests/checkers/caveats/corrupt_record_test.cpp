@@ -9,6 +9,7 @@
 
 #include "checkers/core/property_table.h"
 #include "sim/disk/events.h"
+#include "tests/checkers/properties/scripted_trial.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 
 namespace assize::checkers {
@@ -138,6 +139,28 @@ TEST(DamagedOffset, explains_different_replicas_only_if_it_has_lengthened_a_log)
     EXPECT_EQ(after_loading(65, true), "corrupt-record");
     EXPECT_EQ(after_loading(1, true), "");
     EXPECT_EQ(after_loading(65, false), "");
+}
+
+TEST(DamagedOffsetsLog, explains_only_the_load_of_the_coordinator_that_has_the_damage) {
+    constexpr const char* kOffsets = "__consumer_offsets-0";
+    for (const bool is_own_disk : {true, false}) {
+        ScriptedTrial trial;
+        trial.use_partition(kOffsets);
+        trial.begin();
+        trial.append(1, 0, 0);
+        trial.copy(2, 0, 0);
+        trial.rot(is_own_disk ? "broker-1" : "broker-2");
+        const sim::EventId loaded =
+            trial.tell("broker-1", model::CoordinatorLoaded{.partition = kOffsets,
+                                                            .coordinator_epoch = 0,
+                                                            .end = 1,
+                                                            .groups = 1,
+                                                            .offsets = 1});
+        EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = kOffsets}, loaded),
+                  is_own_disk ? "corrupt-record" : "");
+        EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = kOffsets}), "")
+            << "a violation after the load";
+    }
 }
 
 TEST(DamagedMarker, may_hide_its_transaction) {

@@ -204,6 +204,27 @@ void add_fenced_follower(Observation& seen, const InventedError& response) {
                  cause_in(response, "so the follower waits for a new leader"));
 }
 
+/// Handles an injected error that tells a producer that its topic has an invalid name. Each send
+/// then fails without a new request for metadata, until the producer refreshes its metadata for
+/// another reason, such as metadata.max.age.ms. A pipeline makes no progress in that time.
+/// Source: KafkaProducer.waitOnMetadata.
+void add_invalid_topic(Observation& seen, const InventedError& response) {
+    const state::Ledger& ledger = seen.ledger();
+    const std::uint32_t producer = ledger.sends().find_producer(response.client);
+    const auto healed = seen.run().healing().ended;
+    if (producer == state::kNoNumber || !healed) return;
+    const auto& sends = ledger.sends().of(producer);
+    if (sends.empty()) return;
+    const state::Send last = sends[sends.size() - 1];
+    if (last.error == state::kNoNumber || ledger.word(last.error) != response.error ||
+        ledger.word(last.topic) != response.partition || last.ended < *healed)
+        return;
+    add_stuck_client(seen, response.client,
+                     cause_in(response,
+                              "so the producer rejects each send to that topic until it "
+                              "refreshes its metadata"));
+}
+
 void observe_invented_response(Observation& seen) {
     for (const InventedError& response : seen.trackers().invented_errors.all()) {
         if (response.replaced == response.error) continue;
@@ -213,6 +234,8 @@ void observe_invented_response(Observation& seen) {
             if (response.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, response);
         } else if (response.api == "Fetch" && response.error == "OFFSET_OUT_OF_RANGE") {
             if (seen.wants(kOfFalseResets)) add_false_reset(seen, response);
+        } else if (response.api == "Metadata" && response.error == "INVALID_TOPIC_EXCEPTION") {
+            if (seen.wants(kStuckGroup)) add_invalid_topic(seen, response);
         } else if (response.error == "FENCED_LEADER_EPOCH") {
             add_fenced_follower(seen, response);
         } else if (response.api == "EndTxn" && response.replaced == "NONE" &&

@@ -127,6 +127,31 @@ TEST(InventedResponse, out_of_range_explains_no_reset_of_a_consumer_that_read_on
     }
 }
 
+TEST(InventedResponse, that_calls_a_topic_invalid_stops_a_pipeline_only_while_its_sends_fail) {
+    const auto caveats_of_group = [](const char* topic, std::string_view last_error) {
+        constexpr std::string_view kError = "INVALID_TOPIC_EXCEPTION";
+        RunConfig setup = ScriptedTrial::usual();
+        setup.consumers.push_back(
+            {.name = "producer-1", .membership = MembershipSetup{.group = "sums"}});
+        ScriptedTrial trial(setup);
+        trial.begin();
+        model::ResponseInvented event{"Metadata", kError, false, trial.host("producer-1"), 7};
+        event.partition = topic;
+        respond_with(trial, event, "producer-1");
+        trial.invoke(0);
+        trial.end_send(0, std::nullopt, model::SendOutcome::kFail, kError);
+        trial.phase(model::Phase::kHealing);
+        trial.healed(true);
+        trial.invoke(1);
+        trial.end_send(1, std::nullopt, model::SendOutcome::kFail, last_error);
+        trial.finish();
+        return trial.caveats(Anomaly::kConsumerBehind, {.group = "sums"});
+    };
+    EXPECT_EQ(caveats_of_group("orders", "INVALID_TOPIC_EXCEPTION"), "invented-answer");
+    EXPECT_EQ(caveats_of_group("orders", "REQUEST_TIMED_OUT"), "");
+    EXPECT_EQ(caveats_of_group("returns", "INVALID_TOPIC_EXCEPTION"), "");
+}
+
 TEST(InventedResponse, that_fences_a_follower_explains_nothing_once_it_has_fetched_again) {
     for (const bool fetches_again : {false, true}) {
         ScriptedTrial trial;

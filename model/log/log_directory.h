@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -8,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/log/log_types.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "sim/disk/disk.h"
@@ -31,14 +34,16 @@ public:
     struct Options {
         std::string path;
         BrokerId broker;
-        Uuid id = {};  // Zero: none yet.
+        Uuid id = {};           // Zero: none yet.
+        std::size_t index = 0;  // The position among the directories of the broker.
     };
 
     LogDirectory(sim::Incarnation incarnation, Options options)
         : incarnation_(incarnation),
           path_(std::move(options.path)),
           broker_(options.broker),
-          id_(options.id) {}
+          id_(options.id),
+          last_guard_(std::uint64_t{options.index} << 48) {}
 
     const std::string& path() const { return path_; }
     const sim::Incarnation& incarnation() const { return incarnation_; }
@@ -47,6 +52,9 @@ public:
     const Uuid& id() const { return id_; }
     void set_id(const Uuid& id) { id_ = id; }
     sim::Disk& disk() const;
+    /// Returns a guard that no log of this process has had. Each directory has its own range.
+    /// Source: Kafka, VerificationGuard.INCREMENTING_ID.
+    VerificationGuard next_guard() { return VerificationGuard(++last_guard_); }
 
     bool online() const { return online_; }
     /// Takes the directory offline because of an error. Returns the error code for clients.
@@ -85,6 +93,7 @@ private:
     std::string path_;
     BrokerId broker_;
     Uuid id_;
+    std::uint64_t last_guard_;
     bool online_ = true;
     sim::Condition failed_;
     sim::Condition* on_failure_ = nullptr;

@@ -103,7 +103,7 @@ PartitionLog::Result<std::optional<VerificationGuard>> PartitionLog::start_verif
         return sim::Failure(ErrorCode::kInvalidProducerEpoch);
     }
     if (has_open_transaction(known, start.producer_epoch)) return std::nullopt;
-    return verifications_.start(start, wall_ms(fiber));
+    return verifications_.start(start, directory_.next_guard(), wall_ms(fiber));
 }
 
 /// Checks the producers of the batches. Returns the answer for a batch that is already in the log.

@@ -71,17 +71,17 @@ Check check_marker(const wire::RecordBatchView& batch, const ProducerContext& co
 }
 
 }  // namespace
-VerificationGuard PendingVerifications::start(const TransactionStart& start, std::int64_t now_ms) {
+VerificationGuard PendingVerifications::start(const TransactionStart& start,
+                                              VerificationGuard unused, std::int64_t now_ms) {
     const auto known = pending_.find(start.producer_id);
     if (known == pending_.end()) {
-        const VerificationGuard guard(++last_guard_);
         pending_.emplace(start.producer_id,
-                         PendingVerification{.guard = guard,
+                         PendingVerification{.guard = unused,
                                              .producer_epoch = start.producer_epoch,
                                              .lowest_sequence = start.base_sequence,
                                              .first_sequence = start.first_sequence,
                                              .started_ms = now_ms});
-        return guard;
+        return unused;
     }
     PendingVerification& pending = known->second;
     if (start.producer_epoch == pending.producer_epoch) {

@@ -44,8 +44,10 @@ struct PendingVerification {
 /// Source: Kafka, ProducerStateManager.verificationStates, VerificationStateEntry (KIP-890).
 class PendingVerifications {
 public:
-    /// Begins a verification, or joins the one that is in progress for this producer.
-    VerificationGuard start(const TransactionStart& start, std::int64_t now_ms);
+    /// Begins a verification, or joins the one that is in progress for this producer. A new
+    /// verification gets the guard `unused`.
+    VerificationGuard start(const TransactionStart& start, VerificationGuard unused,
+                            std::int64_t now_ms);
     /// Returns null if none is in progress.
     const PendingVerification* find(ProducerId producer) const;
     /// Called when a transactional batch or a marker of the producer is in the log: its guards are
@@ -56,7 +58,6 @@ public:
 
 private:
     std::map<ProducerId, PendingVerification> pending_;
-    std::uint64_t last_guard_ = 0;
 };
 
 /// The state of a log that decides whether a leader appends a batch of a producer.

@@ -22,7 +22,9 @@ LogManager::LogManager(sim::Incarnation incarnation, LogManagerOptions options)
                     [this](sim::Fiber& fiber) { checkpoint_recovery_points(fiber); }}) {
     for (const std::string& path : options_.directories) {
         directories_.push_back(std::make_unique<LogDirectory>(
-            incarnation_, LogDirectory::Options{.path = path, .broker = options_.broker}));
+            incarnation_,
+            LogDirectory::Options{
+                .path = path, .broker = options_.broker, .index = directories_.size()}));
         directories_.back()->notify_failure_to(directory_failed_);
         ledgers_.emplace_back();
     }

@@ -12,6 +12,7 @@
 #include "model/wire/crc32c.h"
 #include "model/wire/record_batch_layout.h"
 #include "tests/model/log/log_world.h"
+#include "tests/model/log/transactional_verbs.h"
 
 // What Kafka 4.4.0 answered to each of these is in tests/conformance/producer.
 namespace assize::model::log {
@@ -225,6 +226,25 @@ TEST(ClientBatchTest, after_a_restart_only_the_last_batch_of_a_producer_is_known
         EXPECT_EQ(client_response(fiber, *log, sent(2)), "2-2");
         EXPECT_EQ(client_response(fiber, *log, sent(1)), "OUT_OF_ORDER_SEQUENCE_NUMBER");
         EXPECT_EQ(client_response(fiber, *log, sent(3)), "3-3");
+    });
+}
+
+// The response of a coordinator can arrive after the topic was deleted and created again.
+TEST(ClientBatchTest, a_log_rejects_the_guard_of_an_earlier_log) {
+    LogWorld world;
+    world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+        LogConfig config;
+        config.verify_transactions = true;
+        auto log = must_open(fiber, directory, orders(config));
+        const auto act = [&](const TransactionalVerbs::Arguments& words) {
+            return TransactionalVerbs::act(fiber, *log, words);
+        };
+        EXPECT_EQ(act({"verify", "7/0", "0"}), "guard 1");
+        log.reset();
+        log = must_open(fiber, directory, orders(config));
+        EXPECT_EQ(act({"verify", "7/0", "0"}), "guard 2");
+        EXPECT_EQ(act({"write", "7/0", "0", "1", "a"}), "error: INVALID_TXN_STATE");
+        EXPECT_EQ(act({"write", "7/0", "0", "2", "a"}), "0..0");
     });
 }
 

@@ -84,7 +84,7 @@ bool is_old_commit(const state::CommittedOffset* commit, std::int64_t position,
 /// Returns true if the group had committed `position` before the event `deleted`, and a coordinator
 /// loaded the group between that event and `used`. A broker removes offsets only once, when it
 /// learns of the deletion, and only for the groups that it coordinates at that moment. A
-/// coordinator that stays in place has no such excuse.
+/// coordinator that stays in place does not have this excuse.
 /// Source: GroupCoordinatorService.handleTopicsDeletion.
 bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t number,
                      std::int64_t position, sim::EventId deleted, sim::EventId used) {
@@ -95,6 +95,22 @@ bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t
     return seen.ledger().commits().has_loaded(log, deleted, used) &&
            (is_old_commit(commits.in_force_at(used), position, deleted) ||
             is_old_commit(commit_left_at(seen, commits, log, used), position, deleted));
+}
+
+/// Like is_loaded_after(), for a coordinator that stayed in place but could not remove the offset,
+/// because its log had too few in-sync replicas.
+bool is_tombstone_rejected(const Observation& seen, std::uint32_t group, std::uint32_t number,
+                           std::int64_t position, sim::EventId deleted, sim::EventId used) {
+    if (group == state::kNoNumber) return false;
+    const state::Ledger& ledger = seen.ledger();
+    const auto* commit = ledger.commits().find(group, number).in_force_at(used);
+    if (!is_old_commit(commit, position, deleted)) return false;
+    if (commit->removed != state::kNoEvent && commit->removed < used) return false;
+    const std::string& name = ledger.partition_name(number);
+    const auto rejected = seen.trackers().rejected_tombstones.first(
+        seen.run().offsets_partition_of(ledger.group_name(group)), name.substr(0, name.rfind('-')),
+        commit->written);
+    return rejected && *rejected < used;
 }
 
 /// Like is_loaded_after(), for a group that stores its offsets in ZooKeeper. Nothing removes these
@@ -130,6 +146,12 @@ std::optional<Cause> position_in_deleted(const Observation& seen, std::uint32_t 
         return Cause{last->event,
                      fmt::format("the topic was deleted while the group's coordinator changed, so "
                                  "the group kept offset {} from the old {}",
+                                 position, ledger.partition_name(number))};
+    }
+    if (last && is_tombstone_rejected(seen, group, number, position, last->event, used)) {
+        return Cause{last->event,
+                     fmt::format("the topic was deleted while the group's coordinator could not "
+                                 "write, so the group kept offset {} from the old {}",
                                  position, ledger.partition_name(number))};
     }
     for (const state::ReadSpan& span : ledger.read_spans().all()) {
@@ -307,9 +329,9 @@ const Caveat kOffsetOfDeletedTopic{
              .evidence = Evidence::kSource,
              .summary = "A topic is deleted and created again, and a member keeps using or commits "
                         "a position from the old topic. The old committed offset also remains if "
-                        "the group's coordinator changes during the deletion. The group then skips "
-                        "or repeats records, or waits for a leader epoch that only the old topic "
-                        "had",
+                        "the group's coordinator changes or cannot write during the deletion. The "
+                        "group then skips or repeats records, or waits for a leader epoch that "
+                        "only the old topic had",
              .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
                           "not by topic id; GroupCoordinatorService.handleTopicsDeletion",
              .versions = "trunk of October 2024",

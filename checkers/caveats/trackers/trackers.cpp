@@ -28,6 +28,7 @@ void Trackers::add_to(Router& router) {
     const auto is_member = [](const ConsumerSetup& each) { return each.membership.has_value(); };
     if (std::ranges::none_of(run.setup().consumers, is_member)) return;
     router.add(stale_assignments);
+    router.add(rejected_tombstones);
     router.add(late_heartbeats);
     router.add(withdrawals);
     if (!run.setup().has_zookeeper()) router.add(revived_members);

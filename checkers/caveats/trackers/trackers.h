@@ -11,6 +11,7 @@
 #include "checkers/caveats/trackers/outside_view.h"
 #include "checkers/caveats/trackers/received_responses.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
+#include "checkers/caveats/trackers/rejected_tombstones.h"
 #include "checkers/caveats/trackers/revived_members.h"
 #include "checkers/caveats/trackers/stale_assignments.h"
 #include "checkers/caveats/trackers/stale_end_offsets.h"
@@ -51,6 +52,7 @@ struct Trackers {
     RecreatedReplicas recreated_replicas{run};
     BlockedRegistrations blocked_registrations = {};
     StaleAssignments stale_assignments = {};
+    RejectedTombstones rejected_tombstones{run.trace()};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};
     LateMetadataUpdates late_metadata_updates = {};

@@ -195,6 +195,29 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
     EXPECT_EQ(commits_after_kept_offset(false), "violated*");
 }
 
+TEST(GroupCaveats, a_coordinator_that_cannot_write_keeps_the_offset_of_a_deleted_topic) {
+    const auto after_lower_commit = [](bool is_rejected_during_deletion) {
+        GroupScript script;
+        const auto reject = [&] {
+            const model::ProduceFailed failed{model::BrokerId(1),    "offsets", {}, {}, {},
+                                              "NOT_ENOUGH_REPLICAS", 1,         2};
+            script.ScriptedHistory::tell("broker-1", failed, "__consumer_offsets-0");
+        };
+        script.elect_uncleanly_in("__consumer_offsets-0");  // It tells where the group is stored.
+        script.write(3);
+        script.write_offset(3, 1, 1);
+        if (!is_rejected_during_deletion) reject();
+        script.tell("broker-1", model::PartitionMetadataCached{1, 1, "orders", 0, -2, 0, {1}}, {});
+        if (is_rejected_during_deletion) reject();
+        script.recreate_topic();
+        script.write_offset(1, 1, 1);
+        script.end(0);
+        return script.status(Property::kCommitMonotonic);
+    };
+    EXPECT_THAT(after_lower_commit(true), testing::HasSubstr("offset-of-deleted-topic"));
+    EXPECT_EQ(after_lower_commit(false), "violated*");
+}
+
 TEST(GroupCaveats, zookeeper_keeps_the_offset_of_a_deleted_topic_without_a_new_coordinator) {
     const auto after_lower_commit = [](bool is_in_zookeeper) {
         RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing);

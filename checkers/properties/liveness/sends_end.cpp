@@ -30,8 +30,9 @@ bool was_writable_at(sim::EventId event, const std::string& partition, const Run
     const auto concerns_it = [&](const Loss& loss) { return loss.is_in(partition); };
     if (std::ranges::any_of(run.losses().losses(), concerns_it)) return false;
     const LossOracle::PartitionState* state = run.losses().in_force(partition);
-    return state && state->leader && std::ssize(state->isr) >= state->min_isr &&
-           state->decided_at < event;
+    // A new cluster does not have the partitions of the cluster that it has replaced.
+    if (!state || state->decided_at < run.obstacles().cluster_replaced) return false;
+    return state->leader && std::ssize(state->isr) >= state->min_isr && state->decided_at < event;
 }
 
 sim::Duration time_to_resume(const ProducerSetup& producer) {

@@ -194,6 +194,23 @@ TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute)
     EXPECT_EQ(after_timeout(Duration::seconds(10), {1}), Status::kHeld);
 }
 
+TEST(StuckProducer, is_rejected_in_a_new_cluster_only_if_that_cluster_has_its_partition) {
+    for (const bool has_partition : {false, true}) {
+        RunConfig setup = ScriptedTrial::usual();
+        setup.producers[0].delivery_timeout = Duration::seconds(120);
+        ScriptedTrial trial(setup);
+        trial.begin();
+        trial.invoke(0);
+        trial.fault("replace_cluster");
+        if (has_partition) trial.elect(1, 1);
+        trial.healed(true);
+        trial.wait(Duration::seconds(120));
+        trial.end_send(0, std::nullopt, SendOutcome::kInfo, "REQUEST_TIMED_OUT", "producer-1", "");
+        EXPECT_EQ(trial.about(Property::kSendsEnd).status,
+                  has_partition ? Status::kViolated : Status::kHeld);
+    }
+}
+
 /// Returns true if a producer counts as stuck. Its initTransactions() times out `after` the
 /// recovery of the cluster, which has that ISR.
 bool is_stuck_at_start(Duration after, const ScriptedTrial::Brokers& isr, bool gets_id) {

@@ -1,7 +1,3 @@
-#include <fmt/format.h>
-
-#include <algorithm>
-
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
 
@@ -9,37 +5,19 @@ namespace assize::checkers {
 
 namespace {
 
-/// The high watermark waits for the ISR, and also for any other follower that caught up recently
-/// according to the leader's wall clock. The leader recomputes the high watermark only after an
-/// append, a fetch from a new offset, or an ISR change. Without such an event, the high watermark
-/// stays behind. A group is then stuck, because its coordinator responds only when all the
-/// coordinator's records are committed.
+/// A coordinator responds only when its records are committed. A group or a new transactional
+/// producer is therefore stuck while the high watermark of the coordinator's partition is held.
 void observe_high_watermark_waits_for_follower(Observation& seen) {
+    const HeldHighWatermarks& held = seen.trackers().held_high_watermarks;
     for (const std::string& group : seen.groups()) {
-        const std::string partition = seen.run().offsets_partition_of(group);
-        const ReplicaShadow* leader = log_of_leader(seen, partition);
-        if (!leader || leader->high_watermark >= leader->end) continue;
-        const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
-        const PartitionShadow& logs = *seen.losses().logs_of(partition);
-        const auto has_all = [&](std::int32_t broker) {
-            const ReplicaShadow* log = logs.find(model::BrokerId(broker));
-            return log && log->end == leader->end;
-        };
-        if (!std::ranges::all_of(state.isr, has_all)) continue;
-        const bool has_gone_back =
-            seen.processes().find(seen.setup().node_name(*state.leader)).has_clock_gone_back;
-        for (const std::int32_t broker : state.replicas) {
-            const ReplicaShadow* follower = logs.find(model::BrokerId(broker));
-            if (state.isr.contains(broker) || seen.run().is_running(broker) || !follower ||
-                (follower->end < leader->high_watermark && !has_gone_back))
-                continue;
-            add_stuck_group(
-                seen, group,
-                seen.after_healing(fmt::format(
-                    "{} stopped before it joined the ISR of {}, and holds the high watermark at {} "
-                    "until the next write",
-                    seen.setup().node_name(broker), partition, leader->high_watermark.value())));
-        }
+        if (const auto why = held.why_held(seen.run().offsets_partition_of(group)))
+            add_stuck_group(seen, group, seen.after_healing(*why));
+    }
+    // The timeout of an open transaction causes a write, so this stall may end before the run does.
+    for (const auto& [name, failure] : held.failed_starts) {
+        const std::string& id = seen.setup().producer(name)->transactional_id;
+        seen.add({Anomaly::kLateSend}, {.client = name, .transactional_id = id},
+                 seen.after_healing(failure.second), failure.first);
     }
 }
 
@@ -51,9 +29,10 @@ const Caveat kHighWatermarkWaitsForFollower{
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
          .summary =
-             "A follower outside the ISR catches up with an idle offsets partition and then stops. "
-             "The leader keeps waiting for that follower, so the high watermark does not advance. "
-             "A group then waits for its coordinator until the next write to that partition",
+             "A follower outside the ISR catches up with an idle partition of a coordinator and "
+             "then stops. The leader keeps waiting for that follower, so the high watermark does "
+             "not advance. A group or initTransactions() then waits for its coordinator until the "
+             "next write to that partition",
          .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; a "
                       "case that KAFKA-15021 left; we know of no report",
          .versions = "4.4.0",
@@ -61,7 +40,7 @@ const Caveat kHighWatermarkWaitsForFollower{
          .workaround = "restart the follower, or cause a write to the partition",
          .scenario = "high_watermark_waits_for_follower",
          .cause_in = CausePlace::kNodes},
-    .explains = kStuckGroup,
+    .explains = kStuckGroup | Anomalies{Anomaly::kLateSend},
     .observe = observe_high_watermark_waits_for_follower};
 
 }  // namespace assize::checkers

@@ -10,6 +10,7 @@ void Trackers::add_to(Router& router) {
     router.add(invented_errors);
     router.add(node_failures);
     router.add(client_failures);
+    router.add(held_high_watermarks);
     router.add(responses);
     router.add(stale_end_offsets);
     router.add(unread_markers);

@@ -3,6 +3,7 @@
 #include "checkers/caveats/trackers/blocked_registrations.h"
 #include "checkers/caveats/trackers/client_failures.h"
 #include "checkers/caveats/trackers/damaged_messages.h"
+#include "checkers/caveats/trackers/held_high_watermarks.h"
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
 #include "checkers/caveats/trackers/late_markers.h"
@@ -41,6 +42,7 @@ struct Trackers {
     InventedErrors invented_errors{run.trace()};
     NodeFailures node_failures{run.trace(), run.processes()};
     ClientFailures client_failures{run};
+    HeldHighWatermarks held_high_watermarks{run};
     ReceivedResponses responses = {};
     StaleEndOffsets stale_end_offsets{run.trace(), run.partition_history()};
     StalePartitionCounts stale_partition_counts = {};

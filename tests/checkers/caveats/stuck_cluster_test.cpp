@@ -373,6 +373,47 @@ TEST_F(CoordinatorAfterFaults,
     EXPECT_EQ(caveats_of_group(), "high-watermark-waits-for-follower");
 }
 
+TEST_F(CoordinatorAfterFaults, a_follower_that_was_passed_while_fenced_holds_the_high_watermark) {
+    trial.crash("broker-3");
+    trial.decide({.isr = {1, 2}});
+    trial.write(1, 1, 0, {1, 2});
+    trial.append(1, 2, 0);
+    trial.copy(2, 2, 0);
+    model::BrokerFencingChanged unfenced{};
+    unfenced.broker = 3;
+    unfenced.offset = 50;
+    trial.tell("broker-2", unfenced);
+    trial.tell("broker-2", model::MetadataApplied{2, 50, 51, 1, false, {1}, {50}, 0});
+    EXPECT_EQ(caveats_of_group(), "") << "the leader still takes it for fenced";
+    trial.tell("broker-1", model::MetadataApplied{1, 50, 51, 1, false, {1}, {50}, 0});
+    EXPECT_EQ(caveats_of_group(), "high-watermark-waits-for-follower");
+    trial.high_watermark(1, 3);
+    trial.append(1, 3, 0);
+    trial.copy(2, 3, 0);
+    EXPECT_EQ(caveats_of_group(), "") << "the leader has stopped waiting for it";
+}
+
+TEST(HeldHighWatermark, explains_only_a_start_of_a_producer_that_failed_while_it_was_held) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.producers[0].transactional_id = "pay";
+    ScriptedTrial trial(setup);
+    trial.use_partition("__transaction_state-0");
+    trial.begin();
+    trial.crash("broker-3");
+    trial.decide({.isr = {1, 2}});
+    trial.phase(Phase::kHealing);
+    trial.append(1, 0, 0);
+    trial.copy(2, 0, 0);
+    const model::CallFailed timeout{"initTransactions", "REQUEST_TIMED_OUT", ""};
+    const sim::EventId while_held = trial.tell("producer-1", timeout);
+    trial.high_watermark(1, 1);
+    const sim::EventId later = trial.tell("producer-1", timeout);
+    const Scope start{.client = "producer-1", .transactional_id = "pay"};
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, start, while_held),
+              "high-watermark-waits-for-follower");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, start, later), "");
+}
+
 class LogInTwoDirectories : public RecoveryAfterFaults {
 protected:
     std::string status_after_restart() {

@@ -44,7 +44,7 @@ std::string rate_in_words(std::int64_t bytes_per_second) {
 
 void Obstacles::on_event(const Events& event) {
     if (const auto* fault = event.as<model::FaultBegan>()) {
-        if (fault->action == "replace_cluster" && !cluster_replaced) cluster_replaced = event.id;
+        if (fault->action == "replace_cluster") cluster_replacements.push_back(event.id);
     }
     if (!event.emitter || event.as<model::QuotaCharged>()) return on_saturation(event);
     on_network(event);

@@ -41,7 +41,7 @@ public:
     std::map<sim::EventId, model::OffsetReset> resets;
     /// The failures after which an application crashed or skipped the record.
     std::map<sim::EventId, model::ProcessingFailed> abandoned_records;
-    std::optional<sim::EventId> cluster_replaced;
+    std::vector<sim::EventId> cluster_replacements;  // Oldest first.
 
 private:
     void on_saturation(const Events& event);

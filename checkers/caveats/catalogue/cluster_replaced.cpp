@@ -6,10 +6,10 @@ namespace assize::checkers {
 namespace {
 
 void observe_cluster_replaced(Observation& seen) {
-    const auto replaced = seen.run().obstacles().cluster_replaced;
-    if (!replaced) return;
+    const auto& replacements = seen.run().obstacles().cluster_replacements;
+    if (replacements.empty()) return;
     seen.add(kOfLostMetadata, {},
-             {*replaced,
+             {replacements.front(),
               "the clients found a new cluster, with another cluster.id and without their data, "
               "behind bootstrap.servers"});
 }

@@ -119,7 +119,8 @@ std::vector<AdviceRow> advice_table() {
 std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
                            const std::vector<GroupDelivery::Part>& parts,
                            const ImpactCollector& impacts) {
-    if (state.obstacles().cluster_replaced) return {};  // No setting of Kafka helps against that.
+    // No setting of Kafka helps against a new cluster.
+    if (!state.obstacles().cluster_replacements.empty()) return {};
     advice_rules::AffectedSends affected;
     if (!verdict.run_impact.impacts.empty())
         affected = advice_rules::find_affected_sends(state.ledger(), state.setup(), parts);

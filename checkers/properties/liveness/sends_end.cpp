@@ -31,7 +31,8 @@ bool was_writable_at(sim::EventId event, const std::string& partition, const Run
     if (std::ranges::any_of(run.losses().losses(), concerns_it)) return false;
     const LossOracle::PartitionState* state = run.losses().in_force(partition);
     // A new cluster does not have the partitions of the cluster that it has replaced.
-    if (!state || state->decided_at < run.obstacles().cluster_replaced) return false;
+    const auto& replacements = run.obstacles().cluster_replacements;
+    if (!state || (!replacements.empty() && state->decided_at < replacements.back())) return false;
     return state->leader && std::ssize(state->isr) >= state->min_isr && state->decided_at < event;
 }
 

@@ -202,7 +202,9 @@ TEST(StuckProducer, is_rejected_in_a_new_cluster_only_if_that_cluster_has_its_pa
         trial.begin();
         trial.invoke(0);
         trial.fault("replace_cluster");
-        if (has_partition) trial.elect(1, 1);
+        trial.elect(1, 1);
+        trial.fault("replace_cluster");
+        if (has_partition) trial.elect(1, 2);
         trial.healed(true);
         trial.wait(Duration::seconds(120));
         trial.end_send(0, std::nullopt, SendOutcome::kInfo, "REQUEST_TIMED_OUT", "producer-1", "");

@@ -54,6 +54,7 @@ struct ProducerSetup {
     sim::Duration request_timeout = sim::Duration::seconds(30);
     sim::Duration linger = sim::Duration::milliseconds(5);
     std::int32_t max_request_size = 1'048'576;
+    sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
     /// The size in bytes of the largest record value that the application sends.
     std::int32_t largest_value = 0;
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real

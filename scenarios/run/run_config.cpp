@@ -109,7 +109,8 @@ checkers::ProducerSetup producer_setup(const std::string& name,
             .transaction_timeout = config.transaction_timeout,
             .request_timeout = config.request_timeout,
             .linger = config.linger,
-            .max_request_size = config.max_request_size};
+            .max_request_size = config.max_request_size,
+            .metadata_max_age = config.metadata_max_age};
 }
 
 /// Returns the time after which a silent broker loses its session.

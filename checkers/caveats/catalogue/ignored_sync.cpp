@@ -11,7 +11,7 @@ namespace {
 void observe_ignored_sync(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kFalseSync);
     for (const std::string& partition : seen.run().partitions()) {
-        const ReplicaShadow* leader = log_of_leader(seen, partition);
+        const ReplicaShadow* leader = seen.losses().log_of_leader(partition);
         if (!leader) continue;
         const UndetectedDivergence* hole = seen.trackers().white_box.divergences.find(
             *seen.losses().logs_of(partition), *seen.losses().in_force(partition)->leader);

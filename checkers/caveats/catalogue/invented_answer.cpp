@@ -212,7 +212,10 @@ void add_invalid_topic(Observation& seen, const InventedError& response) {
     const state::Ledger& ledger = seen.ledger();
     const std::uint32_t producer = ledger.sends().find_producer(response.client);
     const auto healed = seen.run().healing().ended;
-    if (producer == state::kNoNumber || !healed) return;
+    const ProducerSetup* setup = seen.setup().producer(response.client);
+    if (producer == state::kNoNumber || !healed || !setup ||
+        seen.run().now() - response.received_at > setup->metadata_max_age)
+        return;
     const auto& sends = ledger.sends().of(producer);
     if (sends.empty()) return;
     const state::Send last = sends[sends.size() - 1];

@@ -106,10 +106,9 @@ bool is_tombstone_rejected(const Observation& seen, std::uint32_t group, std::ui
     const auto* commit = ledger.commits().find(group, number).in_force_at(used);
     if (!is_old_commit(commit, position, deleted)) return false;
     if (commit->removed != state::kNoEvent && commit->removed < used) return false;
-    const std::string& name = ledger.partition_name(number);
+    const std::string topic(topic_of(ledger.partition_name(number)));
     const auto rejected = seen.trackers().rejected_tombstones.first(
-        seen.run().offsets_partition_of(ledger.group_name(group)), name.substr(0, name.rfind('-')),
-        commit->written);
+        seen.run().offsets_partition_of(ledger.group_name(group)), topic, commit->written);
     return rejected && *rejected < used;
 }
 

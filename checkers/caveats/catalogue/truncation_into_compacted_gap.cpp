@@ -13,7 +13,7 @@ namespace {
 void observe_truncation_into_compacted_gap(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kEmptyEnd);
     for (const std::string& partition : seen.run().partitions()) {
-        const ReplicaShadow* leader = log_of_leader(seen, partition);
+        const ReplicaShadow* leader = seen.losses().log_of_leader(partition);
         const std::int64_t last = leader ? leader->end_of_records_below(leader->end).value() : 0;
         if (!are_followers_stuck_from(seen, partition, last)) continue;
         add_impaired(

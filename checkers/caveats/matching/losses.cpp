@@ -376,7 +376,7 @@ private:
 /// replicas.
 void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause) {
     for (const Reader& reader : readers_at_end(seen)) {
-        const ReplicaShadow* log = log_of_leader(seen, reader.partition);
+        const ReplicaShadow* log = seen.losses().log_of_leader(reader.partition);
         if (!log || !reader.consumer.reads_committed) continue;
         const std::int32_t leader = *seen.losses().in_force(reader.partition)->leader;
         const auto* difference = seen.trackers().white_box.divergences.find(

@@ -101,15 +101,9 @@ void add_stuck_node(Observation& seen, const std::string& node, const Cause& cau
     }
 }
 
-const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition) {
-    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
-    if (!state || !state->leader) return nullptr;
-    return seen.losses().logs_of(partition)->find(model::BrokerId(*state->leader));
-}
-
 bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
                               std::int64_t offset) {
-    const ReplicaShadow* leader = log_of_leader(seen, partition);
+    const ReplicaShadow* leader = seen.losses().log_of_leader(partition);
     if (!leader || offset >= leader->end.value()) return false;
     const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
     return std::ranges::all_of(state.replicas, [&](std::int32_t broker) {

@@ -39,9 +39,6 @@ void add_rejected_replica(Observation& seen, const std::string& partition, std::
 /// Explains why a node does not serve requests, and why its replicas are not in sync.
 void add_stuck_node(Observation& seen, const std::string& node, const Cause& cause);
 
-/// Returns the log of the partition's leader. Returns null if the partition has no leader, or if
-/// the leader is unknown.
-const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition);
 /// Returns true if the running replicas outside the ISR have all reached `offset`, but have not
 /// reached the leader's log end.
 bool are_followers_stuck_from(const Observation& seen, std::string_view partition,

@@ -25,9 +25,14 @@ void HeldHighWatermarks::on_event(const Events& event) {
 
 void HeldHighWatermarks::note_unfencing(std::int32_t leader, std::int32_t follower) {
     const auto note = [&](const std::string& partition) {
-        const ReplicaShadow* log = leader_log(partition);
-        if (log && run_.losses().in_force(partition)->leader == leader)
-            awaited_from_.insert_or_assign({partition, follower}, log->high_watermark);
+        const PartitionShadow* logs = run_.losses().logs_of(partition);
+        if (!logs || !logs->latest || logs->latest->leader.value() != leader) return;
+        const ReplicaShadow* own = logs->find(logs->latest->leader);
+        const ReplicaShadow* copy = logs->find(model::BrokerId(follower));
+        // A follower that lacks records of earlier leaders has never caught up with this one.
+        if (!own || !copy || copy->end < logs->latest->log_end) return;
+        awaited_from_.insert_or_assign({partition, follower},
+                                       Awaited{logs->latest->epoch.value(), own->high_watermark});
     };
     for (const ConsumerSetup& each : run_.setup().consumers) {
         if (each.membership) note(run_.offsets_partition_of(each.membership->group));
@@ -37,15 +42,8 @@ void HeldHighWatermarks::note_unfencing(std::int32_t leader, std::int32_t follow
     }
 }
 
-const ReplicaShadow* HeldHighWatermarks::leader_log(const std::string& partition) const {
-    const LossOracle::PartitionState* state = run_.losses().in_force(partition);
-    const PartitionShadow* logs = run_.losses().logs_of(partition);
-    if (!state || !state->leader || !logs) return nullptr;
-    return logs->find(model::BrokerId(*state->leader));
-}
-
 std::optional<std::string> HeldHighWatermarks::why_held(const std::string& partition) const {
-    const ReplicaShadow* leader = leader_log(partition);
+    const ReplicaShadow* leader = run_.losses().log_of_leader(partition);
     if (!leader || leader->high_watermark >= leader->end) return std::nullopt;
     const LossOracle::PartitionState& state = *run_.losses().in_force(partition);
     const PartitionShadow& logs = *run_.losses().logs_of(partition);
@@ -59,10 +57,10 @@ std::optional<std::string> HeldHighWatermarks::why_held(const std::string& parti
     for (const std::int32_t broker : state.replicas) {
         const ReplicaShadow* follower = logs.find(model::BrokerId(broker));
         if (state.isr.contains(broker) || run_.is_running(broker) || !follower) continue;
-        const model::Offset* awaited_from =
-            sim::lookup(awaited_from_, std::pair(partition, broker));
+        const Awaited* awaited_from = sim::lookup(awaited_from_, std::pair(partition, broker));
         if (follower->end >= leader->high_watermark || has_gone_back ||
-            (awaited_from && *awaited_from == leader->high_watermark)) {
+            (awaited_from &&
+             *awaited_from == Awaited{state.leader_epoch, leader->high_watermark})) {
             return fmt::format(
                 "{} stopped before it joined the ISR of {}, and holds the high watermark at {} "
                 "until the next write",

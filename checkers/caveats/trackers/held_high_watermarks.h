@@ -36,16 +36,16 @@ public:
     std::map<std::string, std::pair<sim::EventId, std::string>> failed_starts;
 
 private:
-    /// Returns the log of the partition's leader, or null if there is none.
-    const ReplicaShadow* leader_log(const std::string& partition) const;
+    using Awaited = std::pair<std::int32_t, model::Offset>;  // Leader epoch and high watermark.
+
     void note_unfencing(std::int32_t leader, std::int32_t follower);
 
     const RunState& run_;
     /// The offset of the metadata record that last unfenced each broker.
     std::map<std::int32_t, std::int64_t> unfenced_by_;
-    /// The high watermark at which the leader learned that a follower is unfenced, by partition and
+    /// The state in which the leader learned that a follower is unfenced, by partition and
     /// follower. Until then, the high watermark could pass that follower.
-    std::map<std::pair<std::string, std::int32_t>, model::Offset> awaited_from_;
+    std::map<std::pair<std::string, std::int32_t>, Awaited> awaited_from_;
 };
 
 }  // namespace assize::checkers

@@ -32,6 +32,7 @@ void InventedErrors::on_event(const Events& event) {
     for (Response& reply : response.mapped()) {
         reply.client = trace_.name(process);
         reply.received = event.id;
+        reply.received_at = event.at;
         all_.push_back(std::move(reply));
     }
 }

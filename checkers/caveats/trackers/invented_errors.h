@@ -35,6 +35,7 @@ public:
         std::string client = {};
         sim::EventId invented;
         sim::EventId received = sim::EventId(0);
+        sim::Instant received_at = sim::Instant::origin();
     };
 
     void on_event(const Events& event);

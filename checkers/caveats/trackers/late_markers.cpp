@@ -14,10 +14,9 @@ void LateMarkers::on_event(const Events& event) {
     } else if (const auto* sent = event.as<model::TransactionMarkersSent>()) {
         on(*sent, event.id);
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
-        if (changed->to.starts_with("Prepare"))
-            decisions_.insert_or_assign(changed->producer_id, event.id);
-        if (!changed->to.starts_with("Complete")) return;
         decisions_.erase(changed->producer_id);
+        if (changed->to.starts_with("Prepare")) decisions_.emplace(changed->producer_id, event.id);
+        if (!changed->to.starts_with("Complete")) return;
         std::vector<Marker>& markers = unserved_[changed->producer_id];
         std::erase_if(markers, [](const Marker& each) { return each.retried.value() == 0; });
         for (Marker& each : markers) {

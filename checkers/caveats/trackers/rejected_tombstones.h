@@ -1,58 +1,45 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "checkers/core/event_of.h"
-#include "checkers/core/witness.h"
+#include "checkers/properties/run_state.h"
 #include "model/events.h"
-#include "sim/trace.h"
 
 namespace assize::checkers {
 
-/// Tracks the writes that a partition of __consumer_offsets rejects after the deletion of a topic
-/// has begun. A coordinator tries only once to write the tombstones for the offsets of that topic.
-/// Source: Kafka, GroupCoordinatorService.onPartitionsDeleted, which only logs a failure.
+/// Tracks the partitions of __consumer_offsets that reject the first write after their leader has
+/// learned of the deletion of a topic. That write has the tombstones for the topic's offsets, and a
+/// coordinator does not repeat it.
+/// Source: Kafka, GroupCoordinatorService.handleTopicsDeletion, which only logs a failure.
 class RejectedTombstones {
 public:
-    using Events =
-        EventOf<model::TopicDeleted, model::PartitionMetadataCached, model::ProduceFailed>;
+    using Events = EventOf<model::TopicDeleted, model::MetadataApplied,
+                           model::PartitionMetadataCached, model::ProduceFailed>;
 
-    /// Requires: `trace` outlives this object.
-    explicit RejectedTombstones(const sim::Trace& trace) : trace_(trace) {}
+    /// Requires: `run` outlives this object.
+    explicit RejectedTombstones(const RunState& run) : run_(run) {}
 
-    void on_event(const Events& event) {
-        if (const auto* deleted = event.as<model::TopicDeleted>()) {
-            deletions_.insert_or_assign(deleted->topic, event.id);
-        } else if (const auto* cached = event.as<model::PartitionMetadataCached>()) {
-            // With ZooKeeper, a broker learns of a deletion before the controller completes it.
-            if (cached->leader == -2) deletions_.insert_or_assign(cached->topic, event.id);
-        } else if (const auto partition = partition_of(event)) {
-            const std::string log(trace_.name(*partition));
-            if (event.as<model::ProduceFailed>()->first_offset ||
-                !log.starts_with("__consumer_offsets-"))
-                return;
-            for (const auto& [topic, deletion] : deletions_)
-                rejections_[{log, topic}].try_emplace(deletion, event.id);
-        }
-    }
+    void on_event(const Events& event);
 
-    /// Returns the first write that `log` rejected after a deletion of `topic` that follows the
-    /// event `after`.
+    /// Returns the first such rejection by `log` for a deletion of `topic` that its leader learned
+    /// of after the event `after`.
     std::optional<sim::EventId> first(const std::string& log, const std::string& topic,
-                                      sim::EventId after) const {
-        const auto known = rejections_.find({log, topic});
-        if (known == rejections_.end()) return std::nullopt;
-        const auto found = known->second.upper_bound(after);
-        return found == known->second.end() ? std::nullopt : std::optional(found->second);
-    }
+                                      sim::EventId after) const;
 
 private:
-    const sim::Trace& trace_;
-    std::map<std::string, sim::EventId> deletions_;  // The last sign of a deletion, by topic.
-    /// The first rejection after each of these signs, by log and topic.
+    void on(const model::ProduceFailed& payload, const sim::Event& event);
+
+    const RunState& run_;
+    /// The offset of the metadata record that last deleted each topic.
+    std::map<std::string, std::int64_t> deleted_at_;
+    /// The last event in which a broker learned of a deletion, by broker and topic.
+    std::map<std::int32_t, std::map<std::string, sim::EventId>> learned_;
+    /// The rejection that followed each of these events, by log and topic.
     std::map<std::pair<std::string, std::string>, std::map<sim::EventId, sim::EventId>> rejections_;
 };
 

@@ -54,7 +54,7 @@ struct Trackers {
     RecreatedReplicas recreated_replicas{run};
     BlockedRegistrations blocked_registrations = {};
     StaleAssignments stale_assignments = {};
-    RejectedTombstones rejected_tombstones{run.trace()};
+    RejectedTombstones rejected_tombstones{run};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};
     LateMetadataUpdates late_metadata_updates = {};

@@ -188,6 +188,12 @@ const PartitionShadow* LossOracle::logs_of(std::string_view partition) const {
     return ghost ? ghost->partition : nullptr;
 }
 
+const ReplicaShadow* LossOracle::log_of_leader(std::string_view partition) const {
+    const PartitionState* state = in_force(partition);
+    if (!state || !state->leader) return nullptr;
+    return logs_of(partition)->find(model::BrokerId(*state->leader));
+}
+
 std::optional<std::int64_t> LossOracle::damaged_at(std::string_view partition,
                                                    std::int32_t broker) const {
     const Ghost* ghost = latest_ghost(partition);

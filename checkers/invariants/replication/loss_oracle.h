@@ -149,6 +149,9 @@ public:
     const PartitionState* in_force(std::string_view partition) const;
     /// Returns the logs of the partition, or null if no controller has reported a state for it.
     const PartitionShadow* logs_of(std::string_view partition) const;
+    /// Returns the log of the partition's leader. Returns null if the partition has no leader, or
+    /// if the leader is unknown.
+    const ReplicaShadow* log_of_leader(std::string_view partition) const;
     /// Returns the members of the ISR and the ELR.
     Brokers eligible(const PartitionShadow& partition);
     /// Returns the replicas that must be in the ELR, regardless of what the controller reports.

@@ -149,6 +149,13 @@ TEST(DamagedOffsetsLog, explains_only_the_load_of_the_coordinator_that_has_the_d
         trial.begin();
         trial.append(1, 0, 0);
         trial.copy(2, 0, 0);
+        trial.tell("broker-1", model::OffsetCommitted{.group = "sums",
+                                                      .partition = "orders-0",
+                                                      .offset = 5,
+                                                      .member = "",
+                                                      .generation = -1,
+                                                      .coordinator_epoch = 0,
+                                                      .written_at = 0});
         trial.rot(is_own_disk ? "broker-1" : "broker-2");
         const sim::EventId loaded =
             trial.tell("broker-1", model::CoordinatorLoaded{.partition = kOffsets,
@@ -160,6 +167,13 @@ TEST(DamagedOffsetsLog, explains_only_the_load_of_the_coordinator_that_has_the_d
                   is_own_disk ? "corrupt-record" : "");
         EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = kOffsets}), "")
             << "a violation after the load";
+        const auto caveats_of_commit = [&](std::int64_t offset) {
+            return trial.caveats(
+                Anomaly::kCommitRegression,
+                {.partition = "orders-0", .offsets = Range::of(offset), .group = "sums"});
+        };
+        EXPECT_EQ(caveats_of_commit(5), is_own_disk ? "corrupt-record" : "");
+        EXPECT_EQ(caveats_of_commit(6), "") << "this offset was not in the log";
     }
 }
 

@@ -195,27 +195,41 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
     EXPECT_EQ(commits_after_kept_offset(false), "violated*");
 }
 
+/// Steps of the group's coordinator, broker 1, around the deletion of a topic.
+enum class CoordinatorStep : std::uint8_t { kLearns, kOtherBrokerLearns, kWrites, kIsRejected };
+
+std::string commits_after(std::initializer_list<CoordinatorStep> steps) {
+    constexpr const char* kLog = "__consumer_offsets-0";
+    GroupScript script;
+    script.elect_uncleanly_in(kLog);  // It tells where the group is stored.
+    script.write(3);
+    script.write_offset(3, 1, 1);
+    for (const CoordinatorStep step : steps) {
+        if (step == CoordinatorStep::kWrites) {
+            script.control_in(kLog, 1, 1);
+        } else if (step == CoordinatorStep::kIsRejected) {
+            const model::ProduceFailed failed{model::BrokerId(1),    kLog, {}, {}, {},
+                                              "NOT_ENOUGH_REPLICAS", 1,    2};
+            script.ScriptedHistory::tell("broker-1", failed, kLog);
+        } else {
+            const std::int32_t broker = step == CoordinatorStep::kLearns ? 1 : 2;
+            script.tell_log(broker,
+                            model::PartitionMetadataCached{broker, 1, "orders", 0, -2, 0, {1}});
+        }
+    }
+    script.recreate_topic();
+    script.write_offset(1, 1, 1);
+    script.end(0);
+    return script.status(Property::kCommitMonotonic);
+}
+
 TEST(GroupCaveats, a_coordinator_that_cannot_write_keeps_the_offset_of_a_deleted_topic) {
-    const auto after_lower_commit = [](bool is_rejected_during_deletion) {
-        GroupScript script;
-        const auto reject = [&] {
-            const model::ProduceFailed failed{model::BrokerId(1),    "offsets", {}, {}, {},
-                                              "NOT_ENOUGH_REPLICAS", 1,         2};
-            script.ScriptedHistory::tell("broker-1", failed, "__consumer_offsets-0");
-        };
-        script.elect_uncleanly_in("__consumer_offsets-0");  // It tells where the group is stored.
-        script.write(3);
-        script.write_offset(3, 1, 1);
-        if (!is_rejected_during_deletion) reject();
-        script.tell("broker-1", model::PartitionMetadataCached{1, 1, "orders", 0, -2, 0, {1}}, {});
-        if (is_rejected_during_deletion) reject();
-        script.recreate_topic();
-        script.write_offset(1, 1, 1);
-        script.end(0);
-        return script.status(Property::kCommitMonotonic);
-    };
-    EXPECT_THAT(after_lower_commit(true), testing::HasSubstr("offset-of-deleted-topic"));
-    EXPECT_EQ(after_lower_commit(false), "violated*");
+    using enum CoordinatorStep;
+    EXPECT_THAT(commits_after({kWrites, kLearns, kIsRejected}),
+                testing::HasSubstr("offset-of-deleted-topic"));
+    EXPECT_EQ(commits_after({kIsRejected, kLearns}), "violated*");
+    EXPECT_EQ(commits_after({kLearns, kWrites, kIsRejected}), "violated*");
+    EXPECT_EQ(commits_after({kOtherBrokerLearns, kIsRejected}), "violated*");
 }
 
 TEST(GroupCaveats, zookeeper_keeps_the_offset_of_a_deleted_topic_without_a_new_coordinator) {

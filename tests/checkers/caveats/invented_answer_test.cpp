@@ -128,7 +128,8 @@ TEST(InventedResponse, out_of_range_explains_no_reset_of_a_consumer_that_read_on
 }
 
 TEST(InventedResponse, that_calls_a_topic_invalid_stops_a_pipeline_only_while_its_sends_fail) {
-    const auto caveats_of_group = [](const char* topic, std::string_view last_error) {
+    const auto caveats_of_group = [](const char* topic, std::string_view last_error,
+                                     std::int64_t seconds = 200) {
         constexpr std::string_view kError = "INVALID_TOPIC_EXCEPTION";
         RunConfig setup = ScriptedTrial::usual();
         setup.consumers.push_back(
@@ -142,6 +143,7 @@ TEST(InventedResponse, that_calls_a_topic_invalid_stops_a_pipeline_only_while_it
         trial.end_send(0, std::nullopt, model::SendOutcome::kFail, kError);
         trial.phase(model::Phase::kHealing);
         trial.healed(true);
+        trial.wait(sim::Duration::seconds(seconds));
         trial.invoke(1);
         trial.end_send(1, std::nullopt, model::SendOutcome::kFail, last_error);
         trial.finish();
@@ -150,6 +152,8 @@ TEST(InventedResponse, that_calls_a_topic_invalid_stops_a_pipeline_only_while_it
     EXPECT_EQ(caveats_of_group("orders", "INVALID_TOPIC_EXCEPTION"), "invented-answer");
     EXPECT_EQ(caveats_of_group("orders", "REQUEST_TIMED_OUT"), "");
     EXPECT_EQ(caveats_of_group("returns", "INVALID_TOPIC_EXCEPTION"), "");
+    EXPECT_EQ(caveats_of_group("orders", "INVALID_TOPIC_EXCEPTION", 301), "")
+        << "the producer has refreshed its metadata";
 }
 
 TEST(InventedResponse, that_fences_a_follower_explains_nothing_once_it_has_fetched_again) {

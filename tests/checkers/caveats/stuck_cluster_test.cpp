@@ -344,6 +344,23 @@ TEST_F(RecoveryAfterFaults, followers_fall_short_only_of_a_log_that_ends_in_a_co
 class CoordinatorAfterFaults : public RecoveryAfterFaults {
 protected:
     CoordinatorAfterFaults() : RecoveryAfterFaults("__consumer_offsets-0") {}
+
+    /// The node applies the metadata record that unfences broker 3.
+    void learn_of_unfencing(std::int32_t node) {
+        model::BrokerFencingChanged unfenced{};
+        unfenced.broker = 3;
+        unfenced.offset = 50;
+        trial.tell("broker-2", unfenced);
+        trial.tell_log(node, model::MetadataApplied{node, 50, 51, 1, false, {1}, {50}, 0});
+    }
+    /// Broker 3 stops, the high watermark passes it, and the ISR has an uncommitted record.
+    void pass_broker_3() {
+        trial.crash("broker-3");
+        trial.decide({.isr = {1, 2}});
+        trial.write(1, 1, 0, {1, 2});
+        trial.append(1, 2, 0);
+        trial.copy(2, 2, 0);
+    }
 };
 
 TEST_F(CoordinatorAfterFaults,
@@ -361,11 +378,7 @@ TEST_F(CoordinatorAfterFaults,
 
 TEST_F(CoordinatorAfterFaults,
        a_follower_behind_the_high_watermark_holds_it_only_if_the_clock_went_back) {
-    trial.crash("broker-3");
-    trial.decide({.isr = {1, 2}});
-    trial.write(1, 1, 0, {1, 2});
-    trial.append(1, 2, 0);
-    trial.copy(2, 2, 0);
+    pass_broker_3();
     EXPECT_EQ(caveats_of_group(), "");
     trial.jump_clock("broker-1", sim::Duration::seconds(50));
     EXPECT_EQ(caveats_of_group(), "");
@@ -374,23 +387,24 @@ TEST_F(CoordinatorAfterFaults,
 }
 
 TEST_F(CoordinatorAfterFaults, a_follower_that_was_passed_while_fenced_holds_the_high_watermark) {
-    trial.crash("broker-3");
-    trial.decide({.isr = {1, 2}});
-    trial.write(1, 1, 0, {1, 2});
-    trial.append(1, 2, 0);
-    trial.copy(2, 2, 0);
-    model::BrokerFencingChanged unfenced{};
-    unfenced.broker = 3;
-    unfenced.offset = 50;
-    trial.tell("broker-2", unfenced);
-    trial.tell("broker-2", model::MetadataApplied{2, 50, 51, 1, false, {1}, {50}, 0});
+    pass_broker_3();
+    learn_of_unfencing(2);
     EXPECT_EQ(caveats_of_group(), "") << "the leader still takes it for fenced";
-    trial.tell("broker-1", model::MetadataApplied{1, 50, 51, 1, false, {1}, {50}, 0});
+    learn_of_unfencing(1);
     EXPECT_EQ(caveats_of_group(), "high-watermark-waits-for-follower");
     trial.high_watermark(1, 3);
     trial.append(1, 3, 0);
     trial.copy(2, 3, 0);
     EXPECT_EQ(caveats_of_group(), "") << "the leader has stopped waiting for it";
+}
+
+TEST_F(CoordinatorAfterFaults, a_new_leader_does_not_wait_for_a_follower_that_never_caught_up) {
+    pass_broker_3();
+    learn_of_unfencing(1);
+    trial.elect(1, 1, {1, 2});
+    EXPECT_EQ(caveats_of_group(), "") << "it was unfenced in the earlier epoch";
+    learn_of_unfencing(1);
+    EXPECT_EQ(caveats_of_group(), "") << "it was unfenced in this epoch";
 }
 
 TEST(HeldHighWatermark, explains_only_a_start_of_a_producer_that_failed_while_it_was_held) {

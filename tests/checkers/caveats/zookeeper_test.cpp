@@ -204,6 +204,19 @@ TEST_F(CaveatsWithZooKeeper, a_dropped_isr_explains_a_loss_after_its_member_is_a
     EXPECT_EQ(trial.caveats_of_loss(0, 0), "reassignment-drops-isr");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_dropped_isr_explains_no_loss_after_a_complete_replica_has_led) {
+    znodes.reassign({1, 2, 3}, {3});
+    znodes.decide(1, 1, {1, 2, 3});
+    znodes.assign({1, 2});
+    znodes.decide(-1, 2, {3});
+    znodes.reassign({1, 2, 3}, {3});
+    znodes.decide(1, 3, {1, 3});
+    trial.lead(1, 3, {1, 3});
+    trial.truncate(3, 0);
+    elect_broker_3(4);
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, a_controller_that_drops_an_isr_of_original_replicas_is_wrong) {
     znodes.decide(3, 1, {3});
     znodes.assign({1, 2});

@@ -291,6 +291,14 @@ void Script::elect_uncleanly_in(std::string partition) {
     topic_id_ = own_id;
 }
 
+void Script::control_in(std::string partition, std::int32_t broker, std::int64_t offset) {
+    const std::string own_partition = std::exchange(partition_, std::move(partition));
+    const std::string own_id = std::exchange(topic_id_, partition_);
+    control(broker, offset);
+    partition_ = own_partition;
+    topic_id_ = own_id;
+}
+
 /// The controller makes a broker the leader and the only member of the ISR.
 void Script::decide_alone(std::int32_t broker, std::int32_t epoch) {
     model::PartitionChanged event{};

@@ -91,6 +91,8 @@ public:
     sim::EventId copy(std::int32_t broker, std::uint64_t batch, std::int64_t base,
                       std::int32_t epoch = 0);
     sim::EventId control(std::int32_t broker, std::int64_t offset);
+    /// Like control(), in a partition that elect_uncleanly_in() has created.
+    void control_in(std::string partition, std::int32_t broker, std::int64_t offset);
     sim::EventId high_watermark(std::int32_t broker, std::int64_t to);
     sim::EventId truncate(std::int32_t broker, std::int64_t from, std::int64_t to);
     sim::EventId create_log(std::int32_t broker);

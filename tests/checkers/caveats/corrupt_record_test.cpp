@@ -172,8 +172,8 @@ TEST(DamagedOffsetsLog, explains_only_the_load_of_the_coordinator_that_has_the_d
                 Anomaly::kCommitRegression,
                 {.partition = "orders-0", .offsets = Range::of(offset), .group = "sums"});
         };
-        EXPECT_EQ(caveats_of_commit(5), is_own_disk ? "corrupt-record" : "");
-        EXPECT_EQ(caveats_of_commit(6), "") << "this offset was not in the log";
+        EXPECT_EQ(caveats_of_commit(4), is_own_disk ? "corrupt-record" : "");
+        EXPECT_EQ(caveats_of_commit(5), "") << "only older offsets can stay in force";
     }
 }
 

@@ -190,8 +190,9 @@ const PartitionShadow* LossOracle::logs_of(std::string_view partition) const {
 
 const ReplicaShadow* LossOracle::log_of_leader(std::string_view partition) const {
     const PartitionState* state = in_force(partition);
-    if (!state || !state->leader) return nullptr;
-    return logs_of(partition)->find(model::BrokerId(*state->leader));
+    const PartitionShadow* logs = logs_of(partition);
+    if (!state || !state->leader || !logs) return nullptr;
+    return logs->find(model::BrokerId(*state->leader));
 }
 
 std::optional<std::int64_t> LossOracle::damaged_at(std::string_view partition,

@@ -147,10 +147,11 @@ public:
     /// Returns the current committed state of a partition, such as "orders-0", in the latest topic
     /// with that name. Returns null if the topic was deleted.
     const PartitionState* in_force(std::string_view partition) const;
-    /// Returns the logs of the partition, or null if no controller has reported a state for it.
+    /// Returns the logs of the partition. Returns null if no controller has reported a state for
+    /// it, or if the run has no events of the nodes.
     const PartitionShadow* logs_of(std::string_view partition) const;
     /// Returns the log of the partition's leader. Returns null if the partition has no leader, or
-    /// if the leader is unknown.
+    /// if the leader or its log is unknown.
     const ReplicaShadow* log_of_leader(std::string_view partition) const;
     /// Returns the members of the ISR and the ELR.
     Brokers eligible(const PartitionShadow& partition);

@@ -428,6 +428,19 @@ TEST(HeldHighWatermark, explains_only_a_start_of_a_producer_that_failed_while_it
     EXPECT_EQ(trial.caveats(Anomaly::kLateSend, start, later), "");
 }
 
+TEST(HeldHighWatermark, explains_nothing_if_the_logs_are_unknown) {
+    RunConfig setup = ScriptedTrial::usual();
+    setup.producers[0].transactional_id = "pay";
+    setup.sees_nodes = false;
+    ScriptedTrial trial(setup);
+    trial.use_partition("__transaction_state-0");
+    trial.begin();
+    const sim::EventId failed =
+        trial.tell("producer-1", model::CallFailed{"initTransactions", "REQUEST_TIMED_OUT", ""});
+    const Scope start{.client = "producer-1", .transactional_id = "pay"};
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, start, failed), "");
+}
+
 class LogInTwoDirectories : public RecoveryAfterFaults {
 protected:
     std::string status_after_restart() {

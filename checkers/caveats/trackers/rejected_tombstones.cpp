@@ -25,9 +25,10 @@ void RejectedTombstones::on(const model::ProduceFailed& payload, const sim::Even
     const auto partition = partition_of(event);
     if (!partition || payload.first_offset) return;
     const std::string log(run_.trace().name(*partition));
+    if (topic_of(log) != "__consumer_offsets") return;
     const PartitionShadow* logs = run_.losses().logs_of(log);
     const ReplicaShadow* own = logs ? logs->find(payload.broker) : nullptr;
-    if (!own || topic_of(log) != "__consumer_offsets") return;
+    if (!own) return;
     for (const auto& [topic, learned] : learned_[payload.broker.value()]) {
         if (own->appended_at < learned) rejections_[{log, topic}].try_emplace(learned, event.id);
     }

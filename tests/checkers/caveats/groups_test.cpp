@@ -206,7 +206,7 @@ std::string commits_after(std::initializer_list<CoordinatorStep> steps) {
     script.write_offset(3, 1, 1);
     for (const CoordinatorStep step : steps) {
         if (step == CoordinatorStep::kWrites) {
-            script.control_in(kLog, 1, 1);
+            script.in_partition(kLog, [&] { script.control(1, 1); });
         } else if (step == CoordinatorStep::kIsRejected) {
             const model::ProduceFailed failed{model::BrokerId(1),    kLog, {}, {}, {},
                                               "NOT_ENOUGH_REPLICAS", 1,    2};

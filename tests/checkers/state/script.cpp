@@ -279,24 +279,22 @@ void Script::whole(std::int64_t number, std::int64_t offset, const Sending& send
     ack(batch_number, offset);
 }
 
-void Script::elect_uncleanly_in(std::string partition) {
+void Script::in_partition(std::string partition, const std::function<void()>& steps) {
     const std::string own_partition = std::exchange(partition_, std::move(partition));
     const std::string own_id = std::exchange(topic_id_, partition_);
-    decide_alone(1, 0);
-    lead(1, 0, 0);
-    control(1, 0);
-    decide_alone(2, 1);
-    lead(2, 1, 0);
+    steps();
     partition_ = own_partition;
     topic_id_ = own_id;
 }
 
-void Script::control_in(std::string partition, std::int32_t broker, std::int64_t offset) {
-    const std::string own_partition = std::exchange(partition_, std::move(partition));
-    const std::string own_id = std::exchange(topic_id_, partition_);
-    control(broker, offset);
-    partition_ = own_partition;
-    topic_id_ = own_id;
+void Script::elect_uncleanly_in(std::string partition) {
+    in_partition(std::move(partition), [&] {
+        decide_alone(1, 0);
+        lead(1, 0, 0);
+        control(1, 0);
+        decide_alone(2, 1);
+        lead(2, 1, 0);
+    });
 }
 
 /// The controller makes a broker the leader and the only member of the ISR.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -91,8 +92,8 @@ public:
     sim::EventId copy(std::int32_t broker, std::uint64_t batch, std::int64_t base,
                       std::int32_t epoch = 0);
     sim::EventId control(std::int32_t broker, std::int64_t offset);
-    /// Like control(), in a partition that elect_uncleanly_in() has created.
-    void control_in(std::string partition, std::int32_t broker, std::int64_t offset);
+    /// Runs `steps` in another partition, whose name is also its topic id.
+    void in_partition(std::string partition, const std::function<void()>& steps);
     sim::EventId high_watermark(std::int32_t broker, std::int64_t to);
     sim::EventId truncate(std::int32_t broker, std::int64_t from, std::int64_t to);
     sim::EventId create_log(std::int32_t broker);

@@ -332,7 +332,9 @@ const Caveat kOffsetOfDeletedTopic{
                         "group then skips or repeats records, or waits for a leader epoch that "
                         "only the old topic had",
              .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
-                          "not by topic id; GroupCoordinatorService.handleTopicsDeletion",
+                          "not by topic id; GroupCoordinatorService.handleTopicsDeletion. With "
+                          "ZooKeeper, only the model keeps an offset after a failed write, because "
+                          "it uses the coordinator of Kafka 4.4",
              .versions = "trunk of October 2024",
              .workaround = "stop the consumers before a topic is deleted",
              .scenario = "offset_of_deleted_topic"},

@@ -16,6 +16,8 @@ namespace assize::checkers {
 /// learned of the deletion of a topic. That write has the tombstones for the topic's offsets, and a
 /// coordinator does not repeat it.
 /// Source: Kafka, GroupCoordinatorService.handleTopicsDeletion, which only logs a failure.
+/// The model also uses that coordinator with ZooKeeper. Kafka 3.9 does not: its
+/// GroupCoordinator.handleDeletedPartitions drops the offsets from memory before it writes.
 class RejectedTombstones {
 public:
     using Events = EventOf<model::TopicDeleted, model::MetadataApplied,

@@ -196,14 +196,21 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
 }
 
 /// Steps of the group's coordinator, broker 1, around the deletion of a topic.
-enum class CoordinatorStep : std::uint8_t { kLearns, kOtherBrokerLearns, kWrites, kIsRejected };
+enum class CoordinatorStep : std::uint8_t {
+    kLearns,
+    kOtherBrokerLearns,
+    kAppliesOlderMetadata,
+    kWrites,
+    kIsRejected
+};
 
-std::string commits_after(std::initializer_list<CoordinatorStep> steps) {
+std::string commits_after(std::initializer_list<CoordinatorStep> steps, bool is_kraft) {
     constexpr const char* kLog = "__consumer_offsets-0";
     GroupScript script;
     script.elect_uncleanly_in(kLog);  // It tells where the group is stored.
     script.write(3);
     script.write_offset(3, 1, 1);
+    if (is_kraft) script.recreate_topic();  // The deletion has offset 9 in the metadata log.
     for (const CoordinatorStep step : steps) {
         if (step == CoordinatorStep::kWrites) {
             script.in_partition(kLog, [&] { script.control(1, 1); });
@@ -211,13 +218,18 @@ std::string commits_after(std::initializer_list<CoordinatorStep> steps) {
             const model::ProduceFailed failed{model::BrokerId(1),    kLog, {}, {}, {},
                                               "NOT_ENOUGH_REPLICAS", 1,    2};
             script.ScriptedHistory::tell("broker-1", failed, kLog);
+        } else if (is_kraft) {
+            const std::int32_t broker = step == CoordinatorStep::kOtherBrokerLearns ? 2 : 1;
+            const std::int64_t at = step == CoordinatorStep::kAppliesOlderMetadata ? 8 : 9;
+            script.tell_log(broker,
+                            model::MetadataApplied{broker, at, at + 1, 1, false, {1}, {at}, 0});
         } else {
             const std::int32_t broker = step == CoordinatorStep::kLearns ? 1 : 2;
             script.tell_log(broker,
                             model::PartitionMetadataCached{broker, 1, "orders", 0, -2, 0, {1}});
         }
     }
-    script.recreate_topic();
+    if (!is_kraft) script.recreate_topic();
     script.write_offset(1, 1, 1);
     script.end(0);
     return script.status(Property::kCommitMonotonic);
@@ -225,11 +237,15 @@ std::string commits_after(std::initializer_list<CoordinatorStep> steps) {
 
 TEST(GroupCaveats, a_coordinator_that_cannot_write_keeps_the_offset_of_a_deleted_topic) {
     using enum CoordinatorStep;
-    EXPECT_THAT(commits_after({kWrites, kLearns, kIsRejected}),
-                testing::HasSubstr("offset-of-deleted-topic"));
-    EXPECT_EQ(commits_after({kIsRejected, kLearns}), "violated*");
-    EXPECT_EQ(commits_after({kLearns, kWrites, kIsRejected}), "violated*");
-    EXPECT_EQ(commits_after({kOtherBrokerLearns, kIsRejected}), "violated*");
+    for (const bool is_kraft : {false, true}) {
+        SCOPED_TRACE(is_kraft ? "KRaft" : "ZooKeeper");
+        EXPECT_THAT(commits_after({kWrites, kLearns, kIsRejected}, is_kraft),
+                    testing::HasSubstr("offset-of-deleted-topic"));
+        EXPECT_EQ(commits_after({kIsRejected, kLearns}, is_kraft), "violated*");
+        EXPECT_EQ(commits_after({kLearns, kWrites, kIsRejected}, is_kraft), "violated*");
+        EXPECT_EQ(commits_after({kOtherBrokerLearns, kIsRejected}, is_kraft), "violated*");
+    }
+    EXPECT_EQ(commits_after({kAppliesOlderMetadata, kIsRejected}, true), "violated*");
 }
 
 TEST(GroupCaveats, zookeeper_keeps_the_offset_of_a_deleted_topic_without_a_new_coordinator) {

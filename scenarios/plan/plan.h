@@ -321,6 +321,9 @@ struct FaultPlan {
     /// True if it is not an error when the fault has no effect. Set this if other faults can
     /// prevent the fault.
     bool optional = false;
+    /// True if the fault had an effect in the run of a saved failure. A run in which it has none
+    /// does not test that failure, and is undecided, unless the fault is `optional`.
+    bool saved = false;
     std::string note = {};  // A comment for the report.
     int line = 0;           // The line of the fault in its file, or 0 if the fault has no line.
     bool operator==(const FaultPlan&) const = default;

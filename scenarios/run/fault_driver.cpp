@@ -24,7 +24,7 @@ constexpr sim::Duration kRetry = 10_ms;
 constexpr sim::Duration kAskAgainAfter = 500_ms;
 
 bool may_be_idle(const FaultPlan& plan) {
-    return plan.drawn || plan.optional;
+    return plan.drawn || plan.optional || plan.saved;
 }
 
 const fault::CreateTopic* drawn_creation(const FaultPlan& plan) {
@@ -545,10 +545,13 @@ std::vector<reports::IdleFault> FaultDriver::idle() const {
     for (const FaultProgress& course : courses_) {
         const auto why = may_be_idle(*course.plan) ? why_idle(course) : std::nullopt;
         if (!why) continue;
-        idle.push_back({course.number, true,
+        const bool is_needed = course.plan->saved && !course.plan->optional;
+        idle.push_back({course.number, !is_needed,
                         fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
                                     name_of(course.plan->action),
-                                    course.plan->drawn ? "drawn at random" : "optional",
+                                    is_needed            ? "which the saved failure needs"
+                                    : course.plan->drawn ? "drawn at random"
+                                                         : "optional",
                                     !began(course)               ? "never began"
                                     : course.effect->left_undone ? "did not finish"
                                                                  : "struck nothing",

@@ -477,6 +477,9 @@ void Run::finish(bool is_complete) {
     }
     add_figures(result_);
     checkers::OutsideEvidence outside = evidence_so_far(is_complete, result_.errors);
+    for (const reports::IdleFault& each : result_.idle_faults) {
+        if (!each.is_optional) outside.unknowns.push_back(each.what);
+    }
     if (is_complete) {
         const auto notes = world_->cluster().check_files(checkers_, outside);
         result_.notes.insert(result_.notes.begin(), notes.begin(), notes.end());
@@ -521,7 +524,9 @@ void Run::add_figures(RunResult& result) {
     if (faults_ && final_read_) {
         result.stats.faults_idle = faults_->begun_idle();
         result.idle_faults = faults_->idle();
-        for (const reports::IdleFault& each : result.idle_faults) result.notes.push_back(each.what);
+        for (const reports::IdleFault& each : result.idle_faults) {
+            if (each.is_optional) result.notes.push_back(each.what);
+        }
     }
     if (faults_ && (final_read_ || is_serving()))
         std::ranges::move(faults_->errors(), std::back_inserter(result.errors));

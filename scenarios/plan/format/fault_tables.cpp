@@ -209,6 +209,8 @@ Fields<FaultTable> fields_of(TableOf<FaultTable>) {
                                                In::kPlans));
     made.push_back(field<&F::optional, FlagCodec>(
         "optional", "true: a note, and no error, if it has no effect; default: false"));
+    made.push_back(field<&F::saved, FlagCodec>(
+        "saved", "true: the run is undecided if it has no effect; default: false"));
     made.push_back(field<&F::note, TextCodec>("note", "a comment that the report shows"));
     return made;
 }
@@ -265,6 +267,7 @@ std::optional<FaultPlan> FaultCodec::read(ParseContext& context, const Value& va
                     .lasts = table->lasts,
                     .drawn = table->drawn.value_or(false),
                     .optional = table->optional.value_or(false),
+                    .saved = table->saved.value_or(false),
                     .note = std::move(table->note),
                     .line = value.location.line};
     if (table->when) {
@@ -280,6 +283,7 @@ Value FaultCodec::write(const FaultPlan& fault) {
     FaultTable table{.action = fault.action, .lasts = fault.lasts, .note = fault.note};
     if (fault.drawn) table.drawn = true;
     if (fault.optional) table.optional = true;
+    if (fault.saved) table.saved = true;
     if (const auto* at = std::get_if<AtTime>(&fault.begins)) {
         table.at = at->at;
     } else {

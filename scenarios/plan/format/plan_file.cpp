@@ -208,7 +208,7 @@ std::string action_line(const FaultPlan& fault) {
 std::vector<std::string> fault_lines_of(const Plan& plan) {
     std::vector<std::string> lines;
     for (FaultPlan fault : plan.faults) {
-        fault.drawn = fault.optional = false;
+        fault.drawn = fault.optional = fault.saved = false;
         const format::Value table = format::FaultCodec::write(fault);
         std::string& line = lines.emplace_back();
         for (const format::Entry& entry : table.table()->entries) {

@@ -89,6 +89,7 @@ struct FaultTable {
     /// True if [[random_faults]] generated the fault. Only plan files may have this key.
     std::optional<bool> drawn = std::nullopt;
     std::optional<bool> optional = std::nullopt;
+    std::optional<bool> saved = std::nullopt;
     std::string note = {};
 };
 struct FaultCodec {

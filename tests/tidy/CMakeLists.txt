@@ -2,6 +2,12 @@ assize_script_test(tidy SCRIPT tidy.py LABEL house)
 assize_script_test(tidy_catches_what_is_planted SCRIPT tidy_test.py LABEL house)
 assize_script_test(format SCRIPT format.py LABEL house)
 assize_script_test(each_guard_has_an_invariant SCRIPT guards_test.py LABEL house)
+assize_script_test(lint_rejects_bad_files SCRIPT lint_test.py LABEL house)
+if(CMAKE_EXPORT_COMPILE_COMMANDS)
+  assize_label_needs(house assize) # Sources include the headers that its build generates.
+  assize_script_test(lint SCRIPT lint.py LABEL house ARGUMENTS "${PROJECT_BINARY_DIR}")
+  set_tests_properties(lint PROPERTIES PROCESSORS 2)
+endif()
 
 # All headers of the libraries. Also the sources of sim/, which is the base of all others.
 assize_files(sim_sources .cpp ../../sim)

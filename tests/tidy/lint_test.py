@@ -11,7 +11,7 @@ from unittest import mock
 
 import lint
 
-GOOD_CPP = "int* nothing();\n"
+GOOD_CPP = "namespace {\nint* nothing() { return nullptr; }\n}\n"
 BAD_CPP = "int* nothing() { return 0; }\n"
 BAD_HEADER = f"#pragma once\ninline {BAD_CPP}"
 UNTYPED = "def twice(number):\n    return 2 * number\n"

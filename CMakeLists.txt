@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 
 project(
   assize
-  VERSION 1.1.0
+  VERSION 2.0.0
   DESCRIPTION "A deterministic test bed that puts a Kafka on trial"
   LANGUAGES CXX)
 

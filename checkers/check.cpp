@@ -107,14 +107,35 @@ void mark_incomplete(Verdict& verdict) {
 }
 
 /// See Requirements::expects_loss.
-void add_expectation_of_loss(bool expects_loss, Verdict& verdict) {
+void add_expectation_of_loss(Verdict& verdict) {
     const auto* loss =
         sim::find_by(verdict.run_impact.impacts, Impact::kLost, &ImpactTotal::impact);
     const PropertyVerdict* about = loss ? verdict.find(loss->property) : nullptr;
     if (!about) about = verdict.find(Property::kAckedSurvives);
-    if (!expects_loss && (!loss || verdict.is_accepted(*about))) return;
     std::erase_if(verdict.expectations, [&](auto& each) { return each.property == about->name; });
-    verdict.expectations.push_back({about->name, expects_loss ? Status::kViolated : Status::kHeld});
+    verdict.expectations.push_back({about->name, Status::kViolated});
+}
+
+/// A producer can fail before its first send, for example in initTransactions().
+bool has_tried_to_send(const RunImpact& impact) {
+    return impact.sent > 0 || std::ranges::any_of(impact.client_errors, [](const auto& each) {
+               return each.call != "poll" && each.call != "commit";
+           });
+}
+
+/// Marks a complete run that has not tested what it describes, because it had no records to check.
+void require_records(const Requirements& required, Verdict& verdict) {
+    const RunImpact& impact = verdict.run_impact;
+    verdict.has_acknowledged_nothing = impact.acknowledged == 0 && has_tried_to_send(impact);
+    if (required.policy.allowed.contains(kUnchecked) ||
+        std::ranges::any_of(verdict.properties, &PropertyVerdict::has_violation))
+        return;
+    if (!has_tried_to_send(impact)) verdict.unknowns.emplace_back("no record was sent");
+    const bool is_all_late = !impact.latency.empty() && impact.failed.empty() &&
+                             impact.latency.front().period == FaultPeriod::kAfter &&
+                             !longest_outage(impact);
+    if (required.needs_records_in_faults && is_all_late)
+        verdict.unknowns.emplace_back("the faults had ended before the first record was sent");
 }
 
 }  // namespace
@@ -294,6 +315,18 @@ void CheckerSet::observe_causes(const std::vector<Findings>& all) {
     attribution_.observe(wanted);
 }
 
+/// An allowed cause also allows those of its effects against which Kafka promises nothing, so the
+/// search has to include them.
+void CheckerSet::observe_allowed_causes(const CaveatPolicy& policy) {
+    if (std::ranges::none_of(policy.allowed, find_caveat)) return;
+    Anomalies wanted;
+    for (const Findings& findings : findings_) {
+        findings.for_each_violation(
+            [&](const Violation& each) { wanted = wanted | Anomalies{each.anomaly}; });
+    }
+    attribution_.observe(wanted);
+}
+
 std::vector<PropertyVerdict> CheckerSet::decide(const std::vector<Findings>& all,
                                                 const Decision& decision) const {
     std::vector<PropertyVerdict> properties;
@@ -344,6 +377,7 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     }
     if (!outside.findings.empty()) observe_causes(outside.findings);
     const CaveatPolicy policy = policy_of(required);
+    observe_allowed_causes(policy);
     const Decision decision(contract_, attribution_, policy);
     std::vector<PropertyVerdict> properties = decide(findings_, decision);
     for (Findings& each : outside.findings)
@@ -358,13 +392,16 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
                setup_.sees_nodes ? required.expectations
                                  : without_nodes.decidable(required.expectations, findings_));
     verdict.is_strict = required.is_strict;
+    verdict.policy = required.policy;
     verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
     verdict.deliveries = std::move(outside.deliveries);
     verdict.results = std::move(outside.results);
     verdict.is_app_unchecked = outside.is_app_unchecked;
-    if (verdict.is_app_unchecked && verdict.is_strict)
-        verdict.unknowns.emplace_back("--strict needs a delivery, a result or a check in [app]");
+    if (verdict.is_app_unchecked && !required.policy.allowed.contains(kUnchecked))
+        verdict.unknowns.emplace_back(
+            "[app] has no delivery, result or check, so the results of the application were not "
+            "checked. --allow unchecked accepts this");
     verdict.clients = std::move(outside.clients);
     verdict.command_failure = std::move(outside.command_failure);
     count(verdict, decision, outside);
@@ -372,7 +409,8 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     if (!setup_.sees_nodes) without_nodes.complete(verdict);
     std::ranges::move(outside.missing_checks, std::back_inserter(verdict.missing_checks));
     if (!outside.is_complete) mark_incomplete(verdict);
-    if (required.expects_loss) add_expectation_of_loss(*required.expects_loss, verdict);
+    if (outside.is_complete) require_records(required, verdict);
+    if (required.expects_loss) add_expectation_of_loss(verdict);
     settle(verdict);
     assert_consistent(verdict, sim::EventId(trace_.size()));
     return verdict;
@@ -452,6 +490,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     Verdict& verdict = response.verdict;
     verdict = sum_up(std::move(known.properties), std::move(required.expectations));
     verdict.is_strict = required.is_strict;
+    verdict.policy = required.policy;
     verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
     count_so_far(verdict, decision, earlier);

@@ -94,6 +94,7 @@ private:
     void on_violation(Property property, const Violation& violation);
     void on_healing_ended(const EventOf<model::HealingEnded>& event);
     void observe_causes(const std::vector<Findings>& all);
+    void observe_allowed_causes(const CaveatPolicy& policy);
     std::vector<PropertyVerdict> decide(const std::vector<Findings>& all,
                                         const Decision& decision) const;
     IsIncidentGuaranteed is_incident_guaranteed(const Decision& decision) const;

@@ -78,6 +78,11 @@ Decision::Judged Decision::judge(Property property, const Violation& violation) 
     return judged;
 }
 
+bool Decision::has_allowed_cause(const Violation& violation) const {
+    const Occurrence* cause = attribution_.cause_of(violation);
+    return cause && policy_.choice_for(cause->caveat->id) == CaveatChoice::kAllowed;
+}
+
 Guaranteed Decision::guarantee_broken_by(Property property, const Violation& violation) const {
     return judge(property, violation).guarantee.guaranteed;
 }
@@ -96,12 +101,14 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     std::optional<Judged> worst;
     std::set<std::string> anomalies;
     bool has_unexplained = false;
+    bool are_all_allowed = true;
     findings.for_each_violation([&](const Violation& violation) {
         Judged judged = judge(findings.property, violation);
         CHECKER_ASSERT(violation.describe, "a violation can be described");
         CHECKER_ASSERT(violation.cases >= 0, "no number of cases is negative");
         has_unexplained |= judged.guarantee.is_guaranteed() && !judged.cause;
         verdict.cases += violation.cases;
+        are_all_allowed = are_all_allowed && has_allowed_cause(violation);
         if (judged.cause && !sim::contains(verdict.caveats, judged.cause->caveat)) {
             verdict.caveats.push_back(judged.cause->caveat);
         }
@@ -122,6 +129,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
     if (worst && (worst->guarantee.is_guaranteed() || !findings.reports_doubts_first)) {
         report(*worst, verdict);
+        verdict.has_only_allowed_causes = are_all_allowed;
         verdict.anomalies.assign(anomalies.begin(), anomalies.end());
     } else if (const std::vector<Violation> doubts = doubts_in(findings); !doubts.empty()) {
         report_doubts(findings.property, doubts, verdict);

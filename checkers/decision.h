@@ -47,6 +47,7 @@ private:
     };
 
     Judged judge(Property property, const Violation& violation) const;
+    bool has_allowed_cause(const Violation& violation) const;
     void report(const Judged& worst, PropertyVerdict& verdict) const;
     /// Returns the doubts, and the stalls without a known cause.
     std::vector<Violation> doubts_in(const Findings& findings) const;

@@ -11,6 +11,7 @@
 #include "checkers/core/caveat_info.h"
 #include "checkers/core/clients_summary.h"
 #include "checkers/core/delivery_summary.h"
+#include "checkers/core/effect_names.h"
 #include "checkers/core/reader_account.h"
 #include "checkers/core/responsibility.h"
 #include "checkers/core/run_impact.h"
@@ -131,6 +132,8 @@ struct PropertyVerdict {
     const CaveatInfo* caveat = nullptr;
     CaveatChoice choice = CaveatChoice::kNone;  // Whether the user has allowed or denied `caveat`.
     std::vector<const CaveatInfo*> caveats = {};  // The known causes of all cases, sorted by id.
+    /// True if there are violations, and each of them has a known cause that the user allows.
+    bool has_only_allowed_causes = false;
     /// The sorted anomaly names, such as "lost-write", of all cases that are as serious as the
     /// first case. For a liveness guarantee, the name also says what is stuck, for example
     /// "consumer-behind of orders-0".
@@ -284,15 +287,17 @@ struct Verdict {
     /// Other reasons why the run is undecided, which concern no particular guarantee. An example is
     /// "fault 1 (crash) never fired".
     std::vector<std::string> unknowns = {};
-    /// True if --strict was given. Harm to clients, such as repeated records, then fails the run
-    /// even if no guarantee is violated.
+    /// True if --strict was given. The kStrictEffects then fail the run, even if the scenario
+    /// allows or expects them.
     bool is_strict = false;
+    CaveatPolicy policy = {};  // The choices of the command line and of the scenario.
+    /// True if a producer has tried to send, and no record was acknowledged.
+    bool has_acknowledged_nothing = false;
     /// The accounts of the readers, sorted by the kind of reader, its name and the topic.
     std::vector<ReaderAccount> readers = {};
     /// The periods of more than a second in which a client made no progress, longest first. The
     /// list has at most 100 periods for each client.
     std::vector<ClientOutage> waits = {};
-    /// This affects the exit code of a session, but not `result`.
     std::optional<CommandFailure> command_failure = std::nullopt;
     /// The planned start of the faults phase. Reports count all times from here.
     sim::Instant time_zero = sim::Instant::origin();
@@ -323,16 +328,23 @@ struct Objection {
         /// expectation names no known guarantee.
         kNotAsExpected,
         kOverLimit,  // `limit` is exceeded.
-        /// The run had `impact`, which fails the run because of --strict. `property` explains the
-        /// impact, or is null.
-        kImpact,
+        /// The run has `effect`, which is unsafe or denied. `impact` is null for failed sends and
+        /// for an outage. `property` explains the impact, or is null.
+        kEffect,
+        kCommand,  // The COMMAND of a session has failed.
     };
     Kind kind;
     const PropertyVerdict* property = nullptr;
     const Expectation* expectation = nullptr;
     const LimitVerdict* limit = nullptr;
     const ImpactTotal* impact = nullptr;
+    std::string_view effect = {};  // One of kEffectNames.
 };
+
+/// Returns one of kEffectNames, or an empty string if the impact harms no record and no progress.
+std::string_view effect_of(const ImpactTotal& impact);
+/// Returns the effects that occurred, in the order of kEffectNames.
+std::vector<std::string> effects_of(const Verdict& verdict);
 
 /// Returns the reasons why a run fails, ordered by Objection::Kind. This function is the only
 /// definition of failure. Every command and test fixture derives its result from it.
@@ -406,10 +418,6 @@ const ClientOutage* longest_outage(const RunImpact& run_impact);
 
 /// Returns the expectation about a guarantee, or null if the scenario has no such expectation.
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property);
-
-/// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or if something
-/// is stuck. These are the impacts that make `assize run --strict` fail.
-bool has_impact_beyond_rejections(const RunImpact& run_impact);
 
 EffectSizes measure_effects(const Verdict& verdict);
 

@@ -20,9 +20,11 @@ struct Requirements {
     CaveatPolicy policy = {};
     bool is_strict = false;  // See Verdict::is_strict.
     bool has_limits = true;  // If false, RunConfig::limits do not apply.
-    /// A test fixture states whether acknowledged records must be lost, or must not be lost. This
-    /// becomes an expectation about the guarantee that reports the loss.
-    std::optional<bool> expects_loss = std::nullopt;
+    /// True if a test requires that acknowledged records are lost. This becomes an expectation
+    /// about the guarantee that reports the loss.
+    bool expects_loss = false;
+    /// True if the run is undecided when its first record is sent after the end of its faults.
+    bool needs_records_in_faults = false;
 };
 
 /// The results of the checks that need more than the trace, such as the report of a real

@@ -1,4 +1,4 @@
-# Builds the wheel, the Debian package, the JUnit jar and the image for a tag such as v1.1.0, and
+# Builds the wheel, the Debian package, the JUnit jar and the image for a tag such as v2.0.0, and
 # attaches them to a draft of the release. Nothing is sent to a registry. See docs/guides/install.md.
 # This workflow has not run yet, and nothing has been built or run on arm64.
 name: release

@@ -30,6 +30,7 @@ struct Advice {
     EffectSizes before = {};
     EffectSizes after = {};
     std::int64_t further_seeds = 0;  // The number of other seeds with which the fix also helped.
+    bool passes = true;              // False if the run fails with the fix.
     std::pair<std::string, std::string> identity = {};  // See Obstacle::identity.
 };
 

@@ -89,19 +89,19 @@ struct CaveatInfo {
 /// The user's choice of how violations with a known cause count.
 enum class CaveatChoice : std::uint8_t {
     /// The default. A Kafka bug fails the run. A caveat for which is_open() is true makes the run
-    /// undecided. With any other caveat, the run passes.
+    /// undecided. With any other caveat, the effects of the violation decide.
     kNone,
-    kAllowed,  // The run passes.
+    kAllowed,  // The violation and its effects do not fail the run.
     kDenied,   // The run fails.
 };
 
-/// The ids of the caveats that the user has allowed or denied.
+/// The caveats and the effects (see effect_names.h) that the user has allowed or denied.
 struct CaveatPolicy {
     using Ids = std::set<std::string, std::less<>>;
 
     Ids allowed = {};
     Ids denied = {};          // Takes precedence over `allowed` and `allows_all`.
-    bool allows_all = false;  // Set by `assize hunt`, which looks only for unknown causes.
+    bool allows_all = false;  // Allows all caveats, for a search that wants unknown causes.
 
     CaveatChoice choice_for(std::string_view id) const;
     bool operator==(const CaveatPolicy&) const = default;

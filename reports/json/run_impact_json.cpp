@@ -26,6 +26,7 @@ void members(JsonMembers& json, checkers::Advice& advice) {
     json.optional("before", advice.before, advice.tested);
     json.optional("after", advice.after, advice.tested);
     json.optional("further_seeds", advice.further_seeds, advice.tested);
+    json.optional("passes", advice.passes, advice.tested);
 }
 
 static void members(JsonMembers& json, checkers::ImpactTotal& total) {

@@ -32,6 +32,12 @@ void guarantee_member(JsonMembers& json, checkers::Guaranteed& guaranteed) {
     guaranteed = is_guaranteed ? checkers::Guaranteed::kYes : checkers::Guaranteed::kNo;
 }
 
+void names_member(JsonMembers& json, const char* key, checkers::CaveatPolicy::Ids& names) {
+    std::vector<std::string> list(names.begin(), names.end());
+    json.optional(key, list, !list.empty());
+    names.insert(list.begin(), list.end());
+}
+
 // Writes or reads a witness as parallel lists, one for each field of its steps.
 void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
     std::vector<sim::EventId> events;
@@ -117,6 +123,8 @@ static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.optional("cases", property.cases);
     json.optional("exposure", property.exposure);
     json.optional("anomalies", property.anomalies, !property.anomalies.empty());
+    json.optional("only_allowed_causes", property.has_only_allowed_causes,
+                  property.has_only_allowed_causes);
     json.if_any("responsible", property.responsible);
 }
 
@@ -347,6 +355,8 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.required("seed", run.seed);
     json.required("git", run.git);
     json.required("result", run.verdict.result);
+    std::vector<std::string> effects = effects_of(run.verdict);
+    json.optional("effects", effects);
     json.optional("completed", run.completed);
     json.hash("trace_hash", run.trace_hash);
     json.optional("path", run.path);
@@ -372,6 +382,10 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("limits", run.verdict.limits);
     json.optional("unknowns", run.verdict.unknowns);
     json.optional("strict", run.verdict.is_strict);
+    names_member(json, "allow", run.verdict.policy.allowed);
+    names_member(json, "deny", run.verdict.policy.denied);
+    json.optional("nothing_acknowledged", run.verdict.has_acknowledged_nothing,
+                  run.verdict.has_acknowledged_nothing);
     json.required("properties", run.verdict.properties);
     const bool is_partial = !run.verdict.not_checked.empty();
     json.optional("not_checked", run.verdict.not_checked, is_partial);

@@ -99,6 +99,7 @@ std::string result_in_words(const checkers::Advice& advice) {
     }
     std::string text = "Tested with this seed: " + listed(better);
     if (!others.empty()) text += (better.empty() ? "" : ", but ") + listed(others);
+    if (!advice.passes) text += ". This change alone does not make the run pass";
     if (advice.further_seeds == 0) return text + ". No further seed has confirmed this.";
     return fmt::format("{}. It also helps with {}.", text,
                        count_of(advice.further_seeds, "further seed"));

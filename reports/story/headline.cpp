@@ -185,33 +185,29 @@ void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) 
     if (lead.property)
         return name(lead.property->status == Status::kUndecided ? "UNDECIDED" : "VIOLATED",
                     summary);
+    if (verdict.has_acknowledged_nothing) {
+        clauses.insert(clauses.begin(), "no record was acknowledged");
+        return name("NOTHING WRITTEN", listed(clauses));
+    }
     if (lead.is_disruption()) return name("NO DATA LOST, BUT", listed(clauses));
     const std::int64_t records = verdict.run_impact.acknowledged;
-    name("PASSED", records < 2 ? "no acknowledged record was lost, duplicated or reordered"
-                               : fmt::format("none of the {} acknowledged records was lost, "
-                                             "duplicated or reordered",
-                                             grouped(records)));
-}
-
-/// Returns the verdict's result, unless the COMMAND of a session makes it worse.
-checkers::Result result_with_command(const Verdict& verdict) {
-    const auto& failure = verdict.command_failure;
-    const bool is_cut_short =
-        failure && failure->was_stopped && verdict.result == checkers::Result::kUndecided;
-    return failure && failure->exit_status != 0 && !is_cut_short ? checkers::Result::kViolated
-                                                                 : verdict.result;
+    if (records == 0) return name("PASSED", "no record was sent, so none was checked");
+    name("PASSED", records == 1 ? "the 1 acknowledged record was not lost, duplicated or reordered"
+                                : fmt::format("none of the {} acknowledged records was lost, "
+                                              "duplicated or reordered",
+                                              grouped(records)));
 }
 
 std::string outcome_in_words(const Lead& lead, const Verdict& verdict) {
     using enum checkers::Result;
-    const checkers::Result result = result_with_command(verdict);
+    const checkers::Result result = verdict.result;
     std::vector<std::string> clauses;
-    if (verdict.is_app_unchecked && !verdict.command_failure)
+    if (verdict.is_app_unchecked && result == kHeld && !verdict.command_failure)
         clauses.emplace_back("the results of the application were not checked");
     if (verdict.command_failure && lead.kind != Lead::Kind::kCommand)
         clauses.emplace_back(verdict.command_failure->was_stopped ? "the command was stopped"
                                                                   : "the command failed");
-    if (lead.kind != Lead::Kind::kNothing && lead.kind != Lead::Kind::kUndecided)
+    if (lead.kind == Lead::Kind::kNothing ? result != kHeld : lead.kind != Lead::Kind::kUndecided)
         clauses.emplace_back(result == kHeld       ? "the run passes"
                              : result == kViolated ? "the run fails"
                                                    : "the run is undecided");
@@ -222,8 +218,7 @@ Tone tone_of(const Lead& lead, const Verdict& verdict) {
     const auto& impacts = verdict.run_impact.impacts;
     const bool is_data_affected = !impacts.empty() && impacts.front().impact <= Impact::kReordered;
     const bool is_violated = lead.property && lead.property->status == Status::kViolated;
-    if (is_data_affected || is_violated ||
-        result_with_command(verdict) == checkers::Result::kViolated)
+    if (is_data_affected || is_violated || verdict.result == checkers::Result::kViolated)
         return Tone::kBad;
     return lead.kind == Lead::Kind::kNothing && verdict.caveats().empty() ? Tone::kGood
                                                                           : Tone::kUnsure;

@@ -118,9 +118,17 @@ void add_unknowns(Sentences& all, const checkers::Verdict& verdict, const Headli
     if (open && open != headline.about) add(fmt::format("{} ({})", open->summary, open->name));
 }
 
-std::string why_failed(const checkers::Objection& objection) {
+std::string why_effect_fails(std::string_view effect, const checkers::Verdict& verdict) {
+    if (verdict.policy.denied.contains(effect)) return fmt::format("\"{}\" is denied", effect);
+    if (effect == checkers::effect::kFailedSends) return "no record was acknowledged";
+    if (verdict.is_strict) return "--strict is set";
+    return fmt::format("the run has the effect \"{0}\". --allow {0} accepts it", effect);
+}
+
+std::string why_failed(const checkers::Objection& objection, const checkers::Verdict& verdict) {
     if (objection.limit) return "a limit of the scenario is exceeded";
-    if (objection.impact) return "--strict is set";
+    if (!objection.effect.empty()) return why_effect_fails(objection.effect, verdict);
+    if (objection.kind == checkers::Objection::Kind::kCommand) return "the command failed";
     if (objection.expectation && objection.property) {
         return fmt::format("the scenario expects {} to be {}", objection.property->name,
                            to_string(objection.expectation->expected));
@@ -129,7 +137,7 @@ std::string why_failed(const checkers::Objection& objection) {
     const checkers::CaveatInfo* caveat = objection.property->caveat;
     if (!caveat) return "a guarantee was violated";
     if (objection.property->choice == checkers::CaveatChoice::kDenied)
-        return fmt::format("--deny names {}", caveat->id);
+        return fmt::format("{} is denied", caveat->id);
     return fmt::format("a guarantee was violated. --allow {} accepts this cause", caveat->id);
 }
 
@@ -141,18 +149,20 @@ std::string why_not_failed(const checkers::Verdict& verdict, const Headline& hea
                                                        &checkers::Expectation::caveat) > 0));
     if (is_expected) return "the scenario expects this result";
     if (about && about->choice == checkers::CaveatChoice::kAllowed)
-        return fmt::format("--allow names {}", about->caveat->id);
+        return fmt::format("{} is allowed", about->caveat->id);
     const auto is_broken = [](const PropertyVerdict& each) {
         return each.has_violation() && each.guaranteed == checkers::Guaranteed::kYes &&
                !each.caveat;
     };
     if (const auto* other = sim::find_where(verdict.properties, is_broken))
         return fmt::format("the scenario expects the violation of {}", other->name);
+    const std::string_view effect = headline.impact ? effect_of(*headline.impact) : "";
+    if (verdict.policy.allowed.contains(effect)) return fmt::format("\"{}\" is allowed", effect);
     const std::string reason = "no guarantee was violated";
     if (headline.is_about_service) return reason + ". [expect.limits] can make this a failure";
-    const bool is_strict_relevant =
-        headline.impact && headline.impact->impact <= checkers::Impact::kStuck;
-    return is_strict_relevant ? reason + ". --strict makes this a failure" : reason;
+    if (sim::contains(checkers::kUnsafeEffects, effect)) return "the scenario expects its cause";
+    return effect.empty() ? reason
+                          : fmt::format("{}. --deny {} makes this a failure", reason, effect);
 }
 
 /// Explains why retention deleted unread records too early, and adds advice. Retention computes the
@@ -235,11 +245,12 @@ std::string exit_code_sentence(const RunSummary& run, const Headline& headline) 
     const auto objections = objections_to(run.verdict);
     const int code = run.exit_code.value_or(0);
     if (!run.exit_code || (code == 0 && headline.tone == Tone::kGood)) return "";
+    if (code == 4) return "The exit code is 4, because no client made a request.";
     if (code > 2 || (code == 1 && objections.empty()))
         return fmt::format("The exit code is {}, because of the error in the notes below.", code);
     return fmt::format("The exit code is {}, because {}.", code,
                        code == 0   ? why_not_failed(run.verdict, headline)
-                       : code == 1 ? why_failed(objections.front())
+                       : code == 1 ? why_failed(objections.front(), run.verdict)
                                    : "the result is undecided");
 }
 

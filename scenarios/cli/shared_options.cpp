@@ -56,26 +56,29 @@ void add_allow_commands(Command& command) {
 
 void add_strict(Command& command, bool& strict) {
     command.flag("--strict", strict,
-                 "Also fail (exit code 1) if records were lost, duplicated, skipped or "
-                 "reordered, a transaction was torn, or a client is stuck, even if Kafka allows "
-                 "that with these settings");
+                 "Also fail (exit code 1) if records were duplicated or reordered, and for the "
+                 "effects on records that the scenario allows or expects");
 }
 
 void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
-    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, const char* meaning) {
+    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, auto* check,
+                         const char* meaning) {
         const auto insert = [&ids](const std::vector<std::string>& given) {
             ids.insert(given.begin(), given.end());
         };
         command.parser->add_option_function<std::vector<std::string>>(name, insert, meaning)
-            ->type_name("ID[,ID]")
+            ->type_name("NAME[,NAME]")
             ->delimiter(',')
             ->allow_extra_args(false)
-            ->check([](const std::string& id) { return check_caveat_id(id).value_or(""); });
+            ->check([check](const std::string& id) { return check(id).value_or(""); });
     };
-    add("--allow", policy.allowed,
-        "Accept violations that have this known cause (see assize list caveats)");
-    add("--deny", policy.denied,
-        "Fail on violations that have this known cause, even if it is allowed");
+    add("--allow", policy.allowed, check_allowed_name,
+        "Accept an effect (lost, skipped, torn, wrong or stuck) where Kafka allows it, the "
+        "violations that have a known cause (see assize list caveats), or a run that has nothing "
+        "to check (unchecked)");
+    add("--deny", policy.denied, check_denied_name,
+        "Fail on an effect (such as duplicated, reordered, failed-sends or outage) or on a known "
+        "cause, even if it is allowed");
 }
 
 void add_all_probes(Command& command, bool& all_probes) {

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "checkers/caveat_list.h"
+#include "checkers/core/effect_names.h"
 #include "scenarios/plan/suggest.h"
 
 namespace assize::scenarios {
@@ -13,6 +14,23 @@ std::optional<std::string> check_caveat_id(std::string_view id) {
     const auto ids = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
     return fmt::format("there is no caveat '{}'{}; assize list caveats names all", id,
                        did_you_mean(id, ids));
+}
+
+std::optional<std::string> check_allowed_name(std::string_view name) {
+    return name == checkers::kUnchecked ? std::nullopt : check_denied_name(name);
+}
+
+std::optional<std::string> check_denied_name(std::string_view name) {
+    if (checkers::find_caveat(name) || sim::contains(checkers::kEffectNames, name))
+        return std::nullopt;
+    if (name == checkers::kUnchecked) return fmt::format("'{}' can only be allowed", name);
+    auto known = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
+    known.insert(known.end(), checkers::kEffectNames.begin(), checkers::kEffectNames.end());
+    known.emplace_back(checkers::kUnchecked);
+    return fmt::format(
+        "there is no effect or caveat '{}'{}; the effects are {}, and assize list caveats names "
+        "the caveats",
+        name, did_you_mean(name, known), fmt::join(checkers::kEffectNames, ", "));
 }
 
 std::string policy_options(const checkers::CaveatPolicy& policy, bool strict) {

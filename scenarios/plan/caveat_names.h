@@ -11,6 +11,11 @@ namespace assize::scenarios {
 /// Returns an error message with a suggestion if no caveat has this id.
 std::optional<std::string> check_caveat_id(std::string_view id);
 
+/// Returns an error message with a suggestion if --allow does not accept this name.
+std::optional<std::string> check_allowed_name(std::string_view name);
+/// Returns an error message with a suggestion if the name is neither an effect nor a caveat.
+std::optional<std::string> check_denied_name(std::string_view name);
+
 /// Returns the command-line options that select this policy, such as " --allow a,b --deny c". The
 /// result may be empty. It starts with " --strict" if `strict` is true. `policy.allows_all` is
 /// ignored, because no command-line option sets it.

@@ -407,6 +407,7 @@ struct Plan {
     /// The ids of caveats (known causes of violations, such as Kafka bugs). Each listed caveat is
     /// expected to cause a violation in this run.
     std::vector<std::string> expected_caveats = {};
+    checkers::CaveatPolicy policy = {};               // The keys `allow` and `deny` of [expect].
     std::vector<checkers::ServiceLimit> limits = {};  // Sorted in the order of checkers::Measure.
     SecurityPlan security = {};
     /// If this is set, faults may name topics, groups and transactional ids that only real clients

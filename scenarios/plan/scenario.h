@@ -232,6 +232,7 @@ struct Scenario {
     std::vector<RandomFaults> random_faults = {};
     std::map<std::string, checkers::Status> expect = {};
     std::vector<std::string> expected_caveats = {};
+    checkers::CaveatPolicy policy = {};  // The keys `allow` and `deny` of [expect].
     std::vector<checkers::ServiceLimit> limits = {};
     SecurityPlan security = {};
     std::optional<RealClientsRole> real_clients = std::nullopt;  // See Plan.

@@ -6,8 +6,8 @@ namespace assize::scenarios {
 
 /// Exit codes for scripts and CI. The meaning of a number never changes.
 enum class ExitCode : int {
-    kHeld = 0,            // All promised guarantees held, or the command succeeded.
-    kViolated = 1,        // A promised guarantee was violated, or an expectation was not met.
+    kHeld = 0,            // The records were checked and are safe, or the command succeeded.
+    kViolated = 1,        // The run failed. See checkers::objections_to().
     kUndecided = 2,       // The run neither passed nor failed.
     kNonDeterminism = 3,  // Two runs of the same plan differ.
     kNothingRan = 4,      // The run had nothing to check.

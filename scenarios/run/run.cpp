@@ -10,13 +10,12 @@
 #include <utility>
 
 #include "checkers/check.h"
-#include "checkers/core/property_table.h"
 #include "model/events/trial.h"
 #include "scenarios/plan/kafka_release.h"
-#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/run/final_read.h"
+#include "scenarios/run/requirements.h"
 #include "scenarios/run/run_config.h"
 #include "scenarios/run/target/external_clients.h"
 #include "scenarios/run/target/operator.h"
@@ -35,30 +34,6 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kStep = 10_ms;
-
-checkers::Requirements requirements_of(const Plan& plan, const RunOptions& options) {
-    std::vector<checkers::Expectation> expectations;
-    for (const auto& [property, status] : plan.expect) expectations.push_back({property, status});
-    for (const std::string& id : plan.expected_caveats) {
-        expectations.push_back(
-            {.property = "", .expected = checkers::Status::kViolated, .caveat = id});
-    }
-    return {std::move(expectations), options.caveats, options.strict};
-}
-
-bool is_empty_run(const Plan& plan, const RunResult& result) {
-    // A run with a violation is not empty. After `assize shrink`, a plan may violate a guarantee
-    // without sending any record. On a fixed release, that plan must show that the guarantee holds.
-    if (plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
-        return false;
-    const auto is_violated = [](const checkers::PropertyVerdict& each) {
-        return each.caveat || (each.status == checkers::Status::kViolated &&
-                               each.guaranteed == checkers::Guaranteed::kYes);
-    };
-    const auto sends = [](const ProducerPlan& each) { return SendStream(each).peek() != nullptr; };
-    return !result.served && std::ranges::none_of(result.verdict.properties, is_violated) &&
-           std::ranges::none_of(plan.producers, sends);
-}
 
 RunResult (*runner_for_kafka)(const Plan&, RunOptions) = nullptr;
 

@@ -14,17 +14,24 @@ bool RunResult::has_verdict() const {
 
 ExitCode exit_code_of(const RunResult& result) {
     using enum ExitCode;
-    const checkers::Result judged = result.verdict.result;
+    const checkers::Verdict& verdict = result.verdict;
+    const std::vector<checkers::Objection> objections = objections_to(verdict);
+    // If only its command has failed, a session ends with the command's exit code.
+    const bool is_commands =
+        !objections.empty() && objections.front().kind == checkers::Objection::Kind::kCommand;
+    const bool is_failed = verdict.result == checkers::Result::kViolated && !is_commands;
     const bool is_empty = result.is_empty && !result.lacks_verdict();
-    return exit_code_for({{result.crash.has_value(), kCrashed},
-                          {!result.file_errors.empty(), kCannotWrite},
-                          {result.interrupted, kInterrupted},
-                          {result.has_verdict() && result.file_errors.empty() &&
-                               judged == checkers::Result::kViolated,
-                           kViolated},
-                          {!result.errors.empty() && !is_empty, kBadInput},
-                          {is_empty, kNothingRan},
-                          {judged == checkers::Result::kUndecided, kUndecided}});
+    const bool is_unused = verdict.clients && verdict.clients->requests.empty() &&
+                           verdict.run_impact.sent == 0 && !result.lacks_verdict() &&
+                           !verdict.policy.allowed.contains(checkers::kUnchecked);
+    return exit_code_for(
+        {{result.crash.has_value(), kCrashed},
+         {!result.file_errors.empty(), kCannotWrite},
+         {result.interrupted, kInterrupted},
+         {result.has_verdict() && result.file_errors.empty() && is_failed, kViolated},
+         {!result.errors.empty() && !is_empty && !is_unused, kBadInput},
+         {is_empty || is_unused, kNothingRan},
+         {verdict.result != checkers::Result::kHeld, kUndecided}});
 }
 
 }  // namespace assize::scenarios

@@ -263,7 +263,10 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
         required.expectations.clear();
         required.has_limits = false;
         outside.unknowns.clear();
+        required.policy.allowed.emplace(checkers::kUnchecked);
     }
+    // A test that sends no record is judged by its own assertions.
+    if (concerns_test && !plan_.app) required.policy.allowed.emplace(checkers::kUnchecked);
     if (concerns_test)
         required.expects_loss =
             steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;

@@ -103,13 +103,5 @@ TEST(UncheckedRecords, are_not_hidden_by_a_loss_that_kafka_allows) {
     EXPECT_NE(why_undecided(verdict), "");
 }
 
-TEST(Strictness, accepts_rejections_and_elections_alone) {
-    EXPECT_FALSE(has_impact_beyond_rejections({}));
-    EXPECT_FALSE(has_impact_beyond_rejections(
-        {.impacts = {impact(Impact::kRefused), impact(Impact::kUnstable)}}));
-    EXPECT_TRUE(has_impact_beyond_rejections({.impacts = {impact(Impact::kStuck)}}));
-    EXPECT_TRUE(has_impact_beyond_rejections({.impacts = {impact(Impact::kLost)}}));
-}
-
 }  // namespace
 }  // namespace assize::checkers

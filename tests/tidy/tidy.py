@@ -67,9 +67,9 @@ MODEL_ROOMS = {
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.
 # Each may include itself and those before it; "a+b" is one layer, and "." means all those files.
 LAYERS = {
-    "checkers": ["core+verdict+caveat_list", "lead", "effects", "jepsen", "state", "invariants",
-                 "properties", "contract", "caveats", "explain", "verdict_inputs", "decision",
-                 "without_nodes", "consistency", "check", "app", "share", "files"],
+    "checkers": ["core+verdict+caveat_list", "objections", "lead", "effects", "jepsen", "state",
+                 "invariants", "properties", "contract", "caveats", "explain", "verdict_inputs",
+                 "decision", "without_nodes", "consistency", "check", "app", "share", "files"],
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],

@@ -170,6 +170,7 @@ Scenario as_scenario(const Plan& plan) {
         .faults = plan.faults,
         .expect = plan.expect,
         .expected_caveats = plan.expected_caveats,
+        .policy = plan.policy,
         .limits = plan.limits,
         .security = plan.security,
         .real_clients = plan.real_clients,

@@ -26,11 +26,13 @@ constexpr std::array kRealClientsWords{"instead", "beside"};
 // The keys of [expect] that are not names of guarantees.
 constexpr const char* kCaveats = "caveats";
 constexpr const char* kLimits = "limits";
+constexpr const char* kAllow = "allow";
+constexpr const char* kDeny = "deny";
 
 void validate_property(ParseContext& context, const Entry& entry) {
     std::vector<std::string> known = property_names();
     if (sim::contains(known, entry.key)) return;
-    known.insert(known.end(), {kCaveats, kLimits});
+    known.insert(known.end(), {kCaveats, kLimits, kAllow, kDeny});
     if (sim::contains(checkers::kMeasureNames, entry.key)) {
         return context.reject(entry.location,
                               fmt::format("'{}' belongs in [expect.limits]", entry.key));
@@ -53,10 +55,11 @@ void add_flat(const Table& table, const std::string& prefix, Table& flat) {
     }
 }
 
-struct CaveatIdCodec : TextCodec {
+template <std::optional<std::string> (*kCheck)(std::string_view)>
+struct CheckedNameCodec : TextCodec {
     static std::optional<std::string> read(ParseContext& context, const Value& value) {
         auto id = TextCodec::read(context, value);
-        if (const auto wrong = id ? check_caveat_id(*id) : std::nullopt) {
+        if (const auto wrong = id ? kCheck(*id) : std::nullopt) {
             context.reject(value.location, *wrong);
         }
         return id;
@@ -130,13 +133,15 @@ struct LimitsCodec {
     }
 };
 
-/// The table [expect]. It contains the expected result for each guarantee, a list of caveats, and
-/// limits. A name such as `durability.acked-survives` may be written without quotes. TOML and
-/// `--set` then read the name as nested tables, so that form is accepted too.
+/// The table [expect]. It contains the expected result for each guarantee, lists of caveats and
+/// effects, and limits. A name such as `durability.acked-survives` may be written without quotes.
+/// TOML and `--set` then read the name as nested tables, so that form is accepted too.
 struct ExpectTable {
     using Result = EnumNameCodec<Status::kUndecided>;
     using Results = MapCodec<Result, validate_property>;
-    using Caveats = ListCodec<CaveatIdCodec>;
+    using Caveats = ListCodec<CheckedNameCodec<check_caveat_id>>;
+    using Allowed = ListCodec<CheckedNameCodec<check_allowed_name>>;
+    using Denied = ListCodec<CheckedNameCodec<check_denied_name>>;
 
     static void read(ParseContext& context, const Value& value, Scenario& into) {
         const Table* table = value.table();
@@ -150,28 +155,41 @@ struct ExpectTable {
             into.expected_caveats =
                 Caveats::read(context, caveats->value).value_or(Caveats::type());
         }
+        if (const Entry* allow = flat.find(kAllow)) {
+            const auto names = Allowed::read(context, allow->value).value_or(Allowed::type());
+            into.policy.allowed = {names.begin(), names.end()};
+        }
+        if (const Entry* deny = flat.find(kDeny)) {
+            const auto names = Denied::read(context, deny->value).value_or(Denied::type());
+            into.policy.denied = {names.begin(), names.end()};
+        }
         if (const Entry* limits = flat.find(kLimits))
             into.limits = LimitsCodec::read(context, limits->value);
         std::erase_if(flat.entries, [](const Entry& each) {
-            return each.key == kCaveats || each.key == kLimits;
+            return each.key == kCaveats || each.key == kLimits || each.key == kAllow ||
+                   each.key == kDeny;
         });
         into.expect = *Results::read(context, {.is = std::move(flat), .location = value.location});
     }
     static std::optional<Value> write(const Scenario& from, const Scenario*) {
-        if (from.expect.empty() && from.expected_caveats.empty() && from.limits.empty())
-            return std::nullopt;
         Value value = Results::write(from.expect);
-        if (!from.expected_caveats.empty()) {
-            value.table()->add(kCaveats, Caveats::write(from.expected_caveats));
-        }
+        const auto add_names = [&](const char* key, const auto& names) {
+            if (!names.empty())
+                value.table()->add(key, Caveats::write({names.begin(), names.end()}));
+        };
+        add_names(kCaveats, from.expected_caveats);
+        add_names(kAllow, from.policy.allowed);
+        add_names(kDeny, from.policy.denied);
         if (!from.limits.empty()) value.table()->add(kLimits, LimitsCodec::write(from.limits));
-        return value;
+        return value.table()->entries.empty() ? std::nullopt : std::optional(std::move(value));
     }
     static Table schema(Language language) {
         Table keys;
         for (const std::string& name : property_names())
             keys.add(name, Value::of(Result::schema(language)));
         keys.add(kCaveats, Value::of(Caveats::schema(language)));
+        keys.add(kAllow, Value::of(Allowed::schema(language)));
+        keys.add(kDeny, Value::of(Denied::schema(language)));
         keys.add(kLimits, Value::of(LimitsCodec::schema(language)));
         return object_schema(std::move(keys));
     }
@@ -236,7 +254,8 @@ Field<Scenario> expect_field() {
     return {.name = "expect",
             .documentation =
                 "the expected results of properties, the caveats that must cause a violation, "
-                "and limits on outages and latency; all other guarantees must hold",
+                "the effects and caveats to allow or deny, and limits on outages and latency; all "
+                "other guarantees must hold",
             .read = ExpectTable::read,
             .write = ExpectTable::write,
             .schema = ExpectTable::schema};

@@ -193,6 +193,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .schedule = scenario.schedule.value_or(SchedulePlan{}),
         .expect = scenario.expect,
         .expected_caveats = scenario.expected_caveats,
+        .policy = scenario.policy,
         .limits = scenario.limits,
         .security = scenario.security,
         .real_clients = scenario.real_clients,

@@ -60,6 +60,18 @@ private:
     pid_t process_ = -1;
 };
 
+bool is_missing_violation(const checkers::Objection& objection) {
+    return objection.kind == checkers::Objection::Kind::kNotAsExpected &&
+           objection.expectation->expected != checkers::Status::kHeld;
+}
+
+checkers::Status status_in(const checkers::Verdict& verdict, const checkers::Expectation& about) {
+    if (const auto* property = verdict.find(about.property)) return property->status;
+    const bool has_occurred =
+        std::ranges::count(verdict.caveats(), about.caveat, &checkers::CaveatInfo::id) > 0;
+    return has_occurred ? checkers::Status::kViolated : checkers::Status::kHeld;
+}
+
 }  // namespace
 
 std::vector<Rerun> Reruns::run_each(std::size_t count,
@@ -89,18 +101,25 @@ Rerun Reruns::run_here(const Plan& plan) const {
     const std::uint64_t most = 3 * original_.stats.events + 300'000;
     const RunResult result =
         run(plan, {.over_limit = [&](std::uint64_t events) { return events > most; },
-                   .sees_nodes = original_.verdict.not_checked.empty()});
+                   .caveats = original_.verdict.policy,
+                   .sees_nodes = original_.verdict.not_checked.empty(),
+                   .strict = original_.verdict.is_strict});
     const auto events = static_cast<std::int64_t>(result.stats.events);
     if (!result.has_verdict() || result.stopped_early) return {.events = events};
     const bool is_decided =
         why_undecided(result.verdict).empty() || !why_undecided(original_.verdict).empty();
-    return {.has_verdict = true,
-            .is_conclusive = is_decided && result.errors.size() <= original_.errors.size(),
-            .shows_same_effect = checkers::shows_same_effect(original_.verdict, result.verdict),
-            .writes_to_same_partitions =
-                checkers::writes_to_same_partitions(original_.verdict, result.verdict),
-            .effects = checkers::measure_effects(result.verdict),
-            .events = events};
+    Rerun rerun{.has_verdict = true,
+                .is_conclusive = is_decided && result.errors.size() <= original_.errors.size(),
+                .shows_same_effect = checkers::shows_same_effect(original_.verdict, result.verdict),
+                .writes_to_same_partitions =
+                    checkers::writes_to_same_partitions(original_.verdict, result.verdict),
+                .effects = checkers::measure_effects(result.verdict),
+                .events = events,
+                .passes = std::ranges::all_of(objections_to(result.verdict), is_missing_violation)};
+    const std::vector<checkers::Expectation>& expected = original_.verdict.expectations;
+    for (std::size_t i = 0; i < std::min(expected.size(), rerun.statuses.size()); ++i)
+        rerun.statuses[i] = status_in(result.verdict, expected[i]);
+    return rerun;
 }
 
 Plan Reruns::with_other_timing(Plan plan, std::uint64_t number) const {

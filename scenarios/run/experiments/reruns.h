@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -24,6 +25,11 @@ struct Rerun {
     bool writes_to_same_partitions = false;  // See checkers::writes_to_same_partitions().
     checkers::EffectSizes effects = {};
     std::int64_t events = 0;
+    /// True if the run passes, once it no longer expects the violations that it does not have.
+    bool passes = false;
+    /// The result for each of the first entries of Verdict::expectations. A caveat that has not
+    /// occurred counts as kHeld.
+    std::array<checkers::Status, 32> statuses = {};
 };
 
 struct RerunOptions {

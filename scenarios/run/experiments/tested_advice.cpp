@@ -1,6 +1,10 @@
 #include "scenarios/run/experiments/tested_advice.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <iterator>
 #include <numeric>
 #include <set>
 
@@ -78,6 +82,28 @@ bool is_same_fault(const FaultPlan& changed, FaultPlan original) {
     return changed == original;
 }
 
+/// Returns the arguments of --set with which a scenario no longer expects the violations that a fix
+/// has removed. Without them, the fix would fail the run.
+SetArguments without_removed_violations(const std::vector<checkers::Expectation>& expectations,
+                                        const Rerun& fixed) {
+    SetArguments set;
+    std::vector<std::string> caveats;
+    bool has_removed_caveat = false;
+    for (std::size_t i = 0; i < std::min(expectations.size(), fixed.statuses.size()); ++i) {
+        const checkers::Expectation& each = expectations[i];
+        const bool is_kept =
+            each.expected == checkers::Status::kHeld || each.expected == fixed.statuses[i];
+        if (each.caveat.empty() && !is_kept)
+            set.push_back(
+                fmt::format("expect.\"{}\"={}", each.property, to_string(fixed.statuses[i])));
+        if (!each.caveat.empty() && is_kept) caveats.push_back('"' + each.caveat + '"');
+        has_removed_caveat |= !each.caveat.empty() && !is_kept;
+    }
+    if (has_removed_caveat)
+        set.push_back(fmt::format("expect.caveats=[{}]", fmt::join(caveats, ",")));
+    return set;
+}
+
 class AdviceTester {
 public:
     AdviceTester(const Plan& plan, const checkers::Verdict& verdict, const ChangeablePlan& source,
@@ -85,6 +111,7 @@ public:
         : plan_(plan),
           source_(source),
           reruns_(reruns),
+          expectations_(verdict.expectations),
           before_(checkers::measure_effects(verdict)),
           problems_(checkers::problems_of(verdict)),
           changes_(changes_in(verdict.advice, source.scenario)) {}
@@ -96,6 +123,9 @@ public:
         std::erase_if(fixes, [&](Fix& each) { return !holds_with_further_seeds(each); });
         if (!problems_.empty() && (fixes.empty() || !is_enough(fixes.front())))
             add_combination(singles, fixes);
+        // A partial fix is advised only if no fix makes the run pass.
+        const auto fails = [](const Fix& each) { return !each.run.passes; };
+        if (!std::ranges::all_of(fixes, fails)) std::erase_if(fixes, fails);
 
         TestedAdvice result;
         std::set<std::size_t> advised;
@@ -143,14 +173,14 @@ private:
         return fix;
     }
 
-    /// A fix is enough if it removes the main problem, together with any other long outage.
+    /// A fix is enough if the run passes, and has neither the main problem nor another long outage.
     bool is_enough(const Fix& fix) const {
         const auto remains = [&](EffectKind kind) {
             const EffectKind main = problems_.front();
             return (kind == main || (is_duration(kind) && is_duration(main))) &&
                    is_problem(kind, fix.run.effects);
         };
-        return std::ranges::none_of(problems_, remains);
+        return fix.run.passes && std::ranges::none_of(problems_, remains);
     }
 
     /// Runs the fixes. Returns those that help, with the best one first.
@@ -178,6 +208,7 @@ private:
                 return is_problem(kind, after) && !is_problem(kind, before_);
             };
             rank.insert(rank.begin() + 1, std::ranges::any_of(checkers::kEffectKinds, is_new));
+            rank.insert(rank.begin(), !fix.run.passes);
             return rank;
         });
         return helpful;
@@ -201,7 +232,8 @@ private:
         if (all.size() > 2) combinations.push_back(fix_with(all));
         for (Fix& each : helpful_among(combinations)) {
             const EffectSizes& best = fixes.empty() ? before_ : fixes.front().run.effects;
-            if (!reduced_problem(problems_, best, each.run.effects)) continue;
+            const bool is_first_to_pass = each.run.passes && !fixes.empty() && !fixes[0].run.passes;
+            if (!is_first_to_pass && !reduced_problem(problems_, best, each.run.effects)) continue;
             if (each.changes.size() > 2) drop_useless_changes(each);
             if (!holds_with_further_seeds(each)) continue;
             fixes.insert(fixes.begin(), std::move(each));
@@ -214,7 +246,7 @@ private:
             std::vector<std::size_t> rest = fix.changes;
             std::erase(rest, change);
             std::vector<Fix> smaller{fix_with(rest)};
-            if (!helpful_among(smaller).empty() &&
+            if (!helpful_among(smaller).empty() && smaller[0].run.passes >= fix.run.passes &&
                 !reduced_problem(problems_, smaller[0].run.effects, fix.run.effects))
                 fix = smaller[0];
         }
@@ -249,9 +281,14 @@ private:
     }
 
     void append(const Fix& fix, std::vector<Advice>& all) const {
+        SetArguments set = fix.set;
+        if (fix.run.is_conclusive)
+            std::ranges::move(without_removed_violations(expectations_, fix.run),
+                              std::back_inserter(set));
         for (const std::size_t change : fix.changes) {
             for (Advice each : changes_[change]) {
-                each.set = fix.set;
+                each.set = set;
+                each.passes = fix.run.passes;
                 each.tested = fix.run.is_conclusive;
                 each.before = before_;
                 each.after = fix.run.effects;
@@ -264,6 +301,7 @@ private:
     const Plan& plan_;
     const ChangeablePlan& source_;
     Reruns& reruns_;
+    const std::vector<checkers::Expectation> expectations_;
     const EffectSizes before_;
     const std::vector<EffectKind> problems_;
     const std::vector<std::vector<Advice>> changes_;

@@ -59,6 +59,10 @@ Failure failure_of(const checkers::Objection& objection) {
         const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
         return {name, name + "-exceeded", reports::in_words(*limit) + "; " + limit->detail};
     }
+    if (!objection.impact && !objection.effect.empty()) {
+        const auto name = fmt::format("impact.{}", objection.effect);
+        return {name, name, fmt::format("the run has the effect \"{}\"", objection.effect)};
+    }
     if (const checkers::ImpactTotal* impact = objection.impact) {
         const auto name = fmt::format("impact.{}", to_string(impact->impact));
         return {.property = name,
@@ -211,6 +215,7 @@ std::vector<Failure> failures_of(const checkers::Verdict& verdict, const Attempt
     sim::stable_partition(failures, [](const Failure& each) { return each.caveat.empty(); });
     for (const checkers::Objection& each : objections) {
         if (each.property && each.property->has_violation()) continue;
+        if (each.kind == checkers::Objection::Kind::kCommand) continue;
         if (!each.expectation || limits.judged == Judged::kAsRun)
             failures.push_back(failure_of(each));
     }

@@ -191,15 +191,18 @@ std::string swept_result(const SweepRun& run) {
     return run.outcome ? std::string(to_string(run.outcome->ending)) : "not run";
 }
 
-/// Returns the worst effect on records or clients in a run that still passed, such as "lost 76".
-/// Returns an empty string if the run had no such effect.
+/// Returns the worst effect on records or clients in a run with this ending, such as "lost 76".
+/// Returns an empty string if the run has another ending, or no such effect.
+std::string worst_impact_if(Outcome::Ending ending, const SweepRun& run) {
+    if (!run.outcome || run.outcome->ending != ending) return "";
+    const std::vector<checkers::ImpactTotal>& impacts = run.outcome->run_impact.impacts;
+    if (impacts.empty() || effect_of(impacts.front()).empty()) return "";
+    return fmt::format("{} {}", to_string(impacts.front().impact),
+                       reports::grouped(impacts.front().records));
+}
+
 std::string allowed_impact(const SweepRun& run) {
-    if (!run.outcome || run.outcome->ending != Outcome::Ending::kHeld ||
-        !checkers::has_impact_beyond_rejections(run.outcome->run_impact))
-        return "";
-    const auto worst =
-        std::ranges::min(run.outcome->run_impact.impacts, {}, &checkers::ImpactTotal::impact);
-    return fmt::format("{} {}", to_string(worst.impact), reports::grouped(worst.records));
+    return worst_impact_if(Outcome::Ending::kHeld, run);
 }
 
 std::string swept_verdict(const SweepRun& run) {
@@ -216,6 +219,8 @@ bool has_swept_failure(const SweepRun& run) {
 Document::Cell swept_result_cell(const SweepRun& run) {
     if (const std::string impact = allowed_impact(run); !impact.empty())
         return {impact, "", Tone::kBad};
+    if (const auto impact = worst_impact_if(Outcome::Ending::kViolated, run); !impact.empty())
+        return {"failed, " + impact, "", Tone::kBad};
     if (run.outcome && run.outcome->ending == Outcome::Ending::kHeld)
         return {"passed", "", Tone::kGood};
     return {swept_result(run), "", has_swept_failure(run) ? Tone::kBad : Tone::kUnsure};
@@ -272,7 +277,7 @@ Document swept_response(const Sweep& sweep) {
                                            runs(lost, "lost acknowledged records") + outcome)
                                 : Document(Tone::kBad, "AFFECTED",
                                            runs(affected, "had an impact on records") + outcome);
-        document.paragraph("The settings or the scenario allow this, so these runs do not fail.");
+        document.paragraph("These effects are allowed or expected, so the runs do not fail.");
         return document;
     }
     if (open > 0) return {Tone::kUnsure, "UNDECIDED", runs(open, "had no verdict")};

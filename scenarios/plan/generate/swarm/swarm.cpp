@@ -65,6 +65,11 @@ Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSe
         .bug = settings.bug,
         .cluster = {.first_broker_id = settings.first_broker_id},
     };
+    // The swarm tests Kafka, so it accepts what Kafka allows with the unsafe settings that it
+    // draws.
+    for (const std::string_view effect : checkers::kUnsafeEffects)
+        scenario.policy.allowed.emplace(effect);
+    scenario.policy.allowed.emplace(checkers::effect::kFailedSends);
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);
     if (features.small_limits) draw_limits(features, source.split("limits"), scenario);

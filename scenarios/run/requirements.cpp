@@ -1,0 +1,65 @@
+#include "scenarios/run/requirements.h"
+
+#include <algorithm>
+
+#include "checkers/core/property_table.h"
+#include "scenarios/plan/records/send_stream.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+checkers::CaveatPolicy policy_of_run(const Plan& plan, const RunOptions& options) {
+    checkers::CaveatPolicy policy = options.caveats;
+    for (const std::string& each : plan.policy.denied) {
+        if (!options.caveats.allowed.contains(each)) policy.denied.insert(each);
+    }
+    for (const std::string& each : plan.policy.allowed) {
+        if (!options.strict || !sim::contains(checkers::kStrictEffects, each))
+            policy.allowed.insert(each);
+    }
+    // A plan that is about the recovery of the cluster needs no records.
+    if (plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
+        policy.allowed.emplace(checkers::kUnchecked);
+    return policy;
+}
+
+/// Returns true if the user has chosen a period for the fault. Any other fault is meant to hit a
+/// certain event, may have no effect, or leaves a change behind that later records meet.
+bool has_chosen_period(const FaultPlan& fault) {
+    return std::holds_alternative<AtTime>(fault.begins) && fault.lasts && !fault.drawn &&
+           !fault.optional;
+}
+
+}  // namespace
+
+checkers::Requirements requirements_of(const Plan& plan, const RunOptions& options) {
+    checkers::Requirements required{
+        .policy = policy_of_run(plan, options),
+        .is_strict = options.strict,
+        .needs_records_in_faults =
+            !plan.faults.empty() && std::ranges::all_of(plan.faults, has_chosen_period)};
+    for (const auto& [property, status] : plan.expect)
+        required.expectations.push_back({property, status});
+    for (const std::string& id : plan.expected_caveats) {
+        required.expectations.push_back(
+            {.property = "", .expected = checkers::Status::kViolated, .caveat = id});
+    }
+    return required;
+}
+
+bool is_empty_run(const Plan& plan, const RunResult& result) {
+    if (result.served || result.verdict.policy.allowed.contains(checkers::kUnchecked)) return false;
+    // After `assize shrink`, a plan may fail without sending any record.
+    const auto is_violated = [](const checkers::PropertyVerdict& each) {
+        return each.caveat || (each.status == checkers::Status::kViolated &&
+                               each.guaranteed == checkers::Guaranteed::kYes);
+    };
+    const auto sends = [](const ProducerPlan& each) { return SendStream(each).peek() != nullptr; };
+    return std::ranges::none_of(result.verdict.properties, is_violated) &&
+           !sim::find_by(result.verdict.run_impact.impacts, checkers::Impact::kStuck,
+                         &checkers::ImpactTotal::impact) &&
+           std::ranges::none_of(plan.producers, sends);
+}
+
+}  // namespace assize::scenarios

@@ -167,6 +167,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
         [this](std::string_view partition, std::int32_t broker, sim::Instant at) {
             return retention_.terms(partition, broker, at);
         });
+    white_box_.set_clock_error([this] { return retention_.largest_clock_error_ms(clock_.now()); });
     ledger_.set_compaction_rule(may_compact);
     ledger_.set_tombstone_rule([this](std::string_view partition, sim::Instant sent) {
         return clock_.now() - sent >= run_.delete_retention(partition);
@@ -175,10 +176,7 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
         trace_.unsubscribe(white_box_);
         white_box_.history().add_to(router_);
         router_.add<&WhiteBox::on_view>(white_box_);
-        ledger_.decide_from_clients([this](std::string_view reader) {
-            const ConsumerSetup* consumer = setup_.consumer(reader);
-            return consumer ? consumer->from_earliest : reader == setup_.reader;
-        });
+        ledger_.decide_from_clients(std::bind_front(&DueDeletions::log_start, &run_.deletions()));
     }
     ledger_.set_epoch_lookup(
         [this](std::string_view partition, std::int32_t epoch, std::int64_t offset) {

@@ -100,7 +100,8 @@ void WithoutNodes::discard_unfounded(Findings& findings) const {
     if (deleted.empty() || category_of(findings.property) == PropertyCategory::kLiveness) return;
     std::vector<Violation> founded;
     findings.for_each_violation([&](const Violation& each) {
-        if (!deleted.contains(topic_of(each.scope.partition))) founded.push_back(each);
+        const std::string_view topic = topic_of(each.scope.partition);
+        if (!deleted.contains(topic) || run_.deletions().of_topic(topic)) founded.push_back(each);
     });
     findings.violations = std::move(founded);
     findings.long_searches.clear();
@@ -153,16 +154,18 @@ Anomalies WithoutNodes::unexplained_in(const Findings& findings) const {
 std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>& expectations,
                                                  const std::vector<Findings>& all) {
     std::vector<Expectation> kept;
+    bool expects_unseen = false;  // True if only the nodes could show the expected violations.
     for (const Expectation& each : expectations) {
         const PropertyRow* row = find_property(each.property);
         const bool is_unseen = row && needs_nodes(row->property) &&
                                !sim::find_by(all, row->property, &Findings::property);
         if (each.caveat.empty() && !is_unseen) {
             kept.push_back(each);
-        } else if (row && each.expected == Status::kViolated) {
-            expects_unseen_ = true;
-            open_.push_back({fmt::format(
-                "whether {} is violated, as expected: only nodes show that", each.property)});
+        } else if (row) {
+            expects_unseen |= each.expected == Status::kViolated;
+            open_.push_back(
+                {fmt::format("whether {} {}, as expected: only nodes show that", each.property,
+                             each.expected == Status::kViolated ? "is violated" : "holds")});
         }
     }
     std::vector<Expectation> of_caveats;
@@ -186,11 +189,11 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
         }
     }
     if (!of_caveats.empty() && !run_.partition_history().deleted_topics().empty())
-        expects_unseen_ = true;
+        expects_unseen = true;
     if (std::ranges::count(kept, Status::kViolated, &Expectation::expected) > 0)
-        expects_unseen_ = false;
+        expects_unseen = false;
     for (const Expectation& each : of_caveats) {
-        if (!expects_unseen_) {
+        if (!expects_unseen) {
             kept.push_back(each);
             continue;
         }
@@ -201,16 +204,16 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
 }
 
 void WithoutNodes::complete(Verdict& verdict) {
-    bool is_open = expects_unseen_;
+    if (!open_.empty())
+        verdict.unknowns.push_back("[expect] could not be checked: " + open_.front().sentence);
     for (const auto& [topic, event] : run_.partition_history().deleted_topics()) {
         if (!run_.losses().in_force(topic + "-0")) continue;
-        is_open = true;
+        verdict.unknowns.emplace_back("clients alone do not show the result of this run");
         open_.push_back({fmt::format(
             "whether {} kept its records: it was created again, and clients cannot tell the new "
             "topic from the old one",
             topic)});
     }
-    if (is_open) verdict.unknowns.emplace_back("clients alone do not show the result of this run");
     const auto is_unexplained = [&](const PropertyVerdict& each) {
         return each.status == Status::kViolated && each.guaranteed == Guaranteed::kYes &&
                !each.caveat && !verdict.is_accepted(each);

@@ -51,8 +51,8 @@ public:
 
     /// Records in the verdict what could not be checked. Guarantees that need events from inside
     /// the nodes are in Verdict::not_checked, and other gaps are listed in
-    /// Verdict::missing_checks. The run becomes undecided if the expected violations are visible
-    /// only inside the nodes, or if a topic was deleted and created again.
+    /// Verdict::missing_checks. The run becomes undecided if an expected result is visible only
+    /// inside the nodes, or if a topic was deleted and created again.
     /// Requires: decidable() must have been called.
     void complete(Verdict& verdict);
 
@@ -65,8 +65,6 @@ private:
     const Contract& contract_;
     const Attribution& attribution_;
     std::vector<MissingCheck> open_;
-    /// True if only events from inside the nodes could show the expected violations.
-    bool expects_unseen_ = false;
 };
 
 }  // namespace assize::checkers

@@ -37,6 +37,13 @@ struct TopicSetup {
     bool compacts = false;
     std::int32_t max_message_bytes = 1'048'588;                       // max.message.bytes
     sim::Duration delete_retention = sim::Duration::seconds(86'400);  // delete.retention.ms
+    /// The other keys that decide whether a deletion is due (see DueDeletions).
+    std::map<std::string, std::string, std::less<>> deletion_settings = {
+        {"message.timestamp.type", "CreateTime"}, {"compression.type", "producer"}};
+    std::set<std::string, std::less<>> own_keys = {};  // For these, no default of a broker applies.
+    /// True if a real client has created the topic, so that only the cluster has named its
+    /// settings.
+    bool is_reported = false;
 
     bool operator==(const TopicSetup&) const = default;
 };
@@ -228,6 +235,19 @@ struct WrongAddress {
     std::string broker_in_words() const;
 };
 
+/// A request of the scenario's operator or of a real client that can make a deletion due.
+struct AdminRequest {
+    enum class Kind : std::uint8_t { kDeleteRecords, kDeleteTopic, kSetTopicKey, kSetBrokerKey };
+    Kind kind;
+    std::string name;  // The partition, the topic, or the id of a broker. Empty for all brokers.
+    std::string key = {};                             // Empty for all keys.
+    std::optional<std::string> value = std::nullopt;  // The default if unset.
+    std::int64_t before = -1;  // The first offset to keep, or -1 for the high watermark.
+    sim::Instant began = sim::Instant::origin();
+    sim::Instant ended = sim::Instant::never();
+    bool has_succeeded = false;  // If false, the request may still take effect at any time.
+};
+
 struct RunConfig {
     ClusterSetup cluster = {};
     std::vector<TopicSetup> topics = {};
@@ -264,12 +284,17 @@ struct RunConfig {
     bool has_dynamic_quorum = false;
     std::vector<ServiceLimit> limits = {};
     std::vector<WrongAddress> wrong_addresses = {};
+    /// The settings of a topic without keys of its own, on each broker.
+    std::vector<TopicSetup> topic_defaults = {};
+    std::vector<AdminRequest> admin_requests = {};  // In the order in which they began.
     /// Returns the value of any setting as it would appear in a properties file, or an empty string
     /// if the setting has no value. `name` is the name of the topic or client.
     std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>
         value_of = [](KeyOwner, std::string_view, std::string_view) { return std::string(); };
 
     bool has_zookeeper() const { return !zookeepers.empty(); }
+    /// Returns false for a history that was not made from a plan, and has no `admin_requests`.
+    bool knows_requests() const { return !topic_defaults.empty(); }
 
     /// Returns null if the name is unknown.
     const TopicSetup* topic(std::string_view name) const;

@@ -342,6 +342,7 @@ struct RunImpact {
     std::int64_t repeated = 0;   // Records that are in the log more than once.
     std::int64_t reordered = 0;  // Records that a reader received out of order.
     std::int64_t skipped = 0;    // Records that a consumer moved past without receiving them.
+    std::int64_t deleted = 0;    // Acknowledged records whose deletion was due.
     /// The records that were deleted before they were read, with one entry for each cause of
     /// deletion.
     std::vector<DeletedUnread> deleted_unread = {};

@@ -112,6 +112,9 @@ public:
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
     /// Sets the retention limits. If no limits are set, brokers may delete any old records.
+    void set_clock_error(std::function<std::int64_t()> largest_ms) {
+        retention_.largest_clock_error_ms = std::move(largest_ms);
+    }
     void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
     /// Returns the records that retention and DeleteRecords have deleted.
     const RetentionChecker& retention() const { return retention_; }

@@ -140,6 +140,7 @@ bool RunState::may_elect_uncleanly(std::string_view partition) const {
 bool RunState::may_compact(std::string_view partition) const {
     const std::string_view topic = topic_of(partition);
     if (is_on_anywhere(setup_, topic, &TopicSetup::compacts)) return true;
+    if (!setup_.sees_nodes && deletions_.ever_had(topic, "cleanup.policy", "compact")) return true;
     // Internal topics are compacted, because they keep only the latest state of groups and
     // transactions.
     return topic.starts_with("__") || compacted_topics_.contains(topic) ||
@@ -157,7 +158,9 @@ sim::Duration RunState::delete_retention(std::string_view partition) const {
     for (const auto& [name, retention] : delete_retentions_) {
         if (name.empty() || name == topic) lowest = std::min(lowest, retention);
     }
-    return lowest;
+    if (setup_.sees_nodes) return lowest;
+    const auto asked = deletions_.lowest_ever(topic, "delete.retention.ms");
+    return asked && *asked < sim::whole_ms(lowest) ? sim::Duration::milliseconds(*asked) : lowest;
 }
 
 std::int64_t RunState::deleted_below(std::string_view partition) const {

@@ -15,6 +15,7 @@
 #include "checkers/core/run_clock.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/send_value.h"
+#include "checkers/invariants/log/due_deletions.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/obstacles.h"
 #include "checkers/properties/security/access_rejections.h"
@@ -73,6 +74,7 @@ public:
     const WhiteBox& white_box() const { return white_box_; }
     const LossOracle& losses() const { return white_box_.losses(); }
     const state::Ledger& ledger() const { return ledger_; }
+    const DueDeletions& deletions() const { return deletions_; }
     const ProcessHistory& processes() const { return white_box_.history().processes; }
     const PartitionHistory& partition_history() const { return white_box_.history().partitions; }
     const RejectedProducers& rejected_producers() const { return rejected_producers_; }
@@ -128,8 +130,8 @@ public:
     bool may_compact(std::string_view partition) const;
     /// Returns the lowest delete.retention.ms that the partition's topic ever had.
     sim::Duration delete_retention(std::string_view partition) const;
-    /// Returns the offset below which the records of a partition were legitimately deleted, either
-    /// by retention or by DeleteRecords. Returns 0 if there was no such deletion.
+    /// Returns the offset below which the records of a partition were deleted, either by retention
+    /// or by DeleteRecords, or 0. Each deletion must also pass DueDeletions::of_record().
     std::int64_t deleted_below(std::string_view partition) const;
     /// Returns the deletion that removed a record, or null if the record was not deleted. If both a
     /// legitimate deletion and a premature deletion cover the offset, returns the legitimate
@@ -148,6 +150,7 @@ private:
     const RunClock& clock_;
     const WhiteBox& white_box_;
     const state::Ledger& ledger_;
+    DueDeletions deletions_{setup_, clock_, ledger_, white_box_.retention()};
     RejectedProducers rejected_producers_{trace_};
     Paces paces_{trace_};
     SecurityLog security_;

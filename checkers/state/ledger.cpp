@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -62,24 +61,6 @@ void Ledger::end_provisional() {
     CHECKER_ASSERT(is_provisional_, "only a provisional ledger is opened again");
     is_provisional_ = false;
     if (std::exchange(record_index_, nullptr)) logs_.reopen();
-}
-
-std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
-    CHECKER_ASSERT(!sees_nodes(), "the log start is estimated only without the events of nodes");
-    std::int64_t start = 0;
-    for (const ReadSpan& read_span : read_spans_.all()) {
-        if (read_span.partition != partition) continue;
-        start = std::max(start, read_span.final_from);
-        // A consumer that resets its position to the earliest offset also reveals the log start
-        // offset. That offset can be higher, because retention continues during and after the final
-        // read.
-        if (!resets_to_earliest_(read_spans_.reader_name(read_span.reader))) continue;
-        for (const ReadSpan::Turn& turn : read_span.turns) {
-            if (turn.reason == model::PositionReason::kReset)
-                start = std::max(start, turn.position);
-        }
-    }
-    return start;
 }
 
 RecordIndex::Compaction Ledger::compaction() const {

@@ -79,13 +79,12 @@ public:
 
     /// Call decide_from_clients() if the run has no events from brokers (see
     /// RunConfig::sees_nodes). This object then relies on the clients' events. The callback must
-    /// return true if the given reader has auto.offset.reset=earliest.
-    using EarliestRule = std::function<bool(std::string_view reader)>;
-    void decide_from_clients(EarliestRule rule) { resets_to_earliest_ = std::move(rule); }
-    bool sees_nodes() const { return !resets_to_earliest_; }
-    /// Returns the highest log start offset that any reader has seen.
+    /// return the offset below which the records of a partition are deleted.
+    using LogStartRule = std::function<std::int64_t(std::uint32_t partition)>;
+    void decide_from_clients(LogStartRule rule) { log_start_ = std::move(rule); }
+    bool sees_nodes() const { return !log_start_; }
     /// Requires: sees_nodes() must be false.
-    std::int64_t log_start_seen(std::uint32_t partition) const;
+    std::int64_t log_start_seen(std::uint32_t partition) const { return log_start_(partition); }
 
     /// Sets the callback that finds the leader epoch of a record in __consumer_offsets. See
     /// Commits::set_epoch_lookup().
@@ -130,6 +129,10 @@ public:
         return partitions_[partition];
     }
     std::uint32_t find_partition(std::string_view name) const { return partitions_.find(name); }
+    /// Returns the number that SentBatch::partition has for a known partition.
+    std::uint32_t first_partition(std::string_view name) const {
+        return partitions_.first_of(partitions_.find(name));
+    }
     std::uint32_t partitions() const { return partitions_.size(); }
     const std::string& group_name(std::uint32_t group) const { return groups_[group]; }
     std::uint32_t find_group(std::string_view name) const { return groups_.find(name); }
@@ -154,7 +157,7 @@ private:
     Commits commits_{trace_, partitions_, words_, groups_, readers_, transactions_};
     CompactionRule may_compact_;
     TombstoneRule has_expired_;
-    EarliestRule resets_to_earliest_;
+    LogStartRule log_start_;
     bool have_readers_caught_up_ = false;
     bool is_provisional_ = false;
     mutable std::unique_ptr<RecordIndex> record_index_;

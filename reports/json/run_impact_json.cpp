@@ -175,6 +175,7 @@ void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.required("repeated", run_impact.repeated);
     json.required("reordered", run_impact.reordered);
     json.required("skipped", run_impact.skipped);
+    json.optional("deleted", run_impact.deleted);
     json.required("deleted_unread", run_impact.deleted_unread);
     json.required("failed", run_impact.failed);
     json.required("outages", run_impact.outages);

@@ -138,6 +138,10 @@ private:
         }
         if (impact_.unanswered > 0)
             add(count_of(impact_.unanswered, "send") + " had no response when the run ended");
+        if (impact_.deleted > 0) {
+            add(fmt::format("retention, compaction or an operator deleted {} when that was due",
+                            count_of(impact_.deleted, "acknowledged record")));
+        }
         for (const checkers::DeletedUnread& each : impact_.deleted_unread) {
             add(fmt::format("{} removed {} that no consumer had read", each.limit,
                             count_of(each.records, "record")));

@@ -8,12 +8,15 @@
 #include <optional>
 #include <set>
 
+#include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "checkers/verdict_inputs.h"
 #include "model/events/trial.h"
 #include "scenarios/kafka/cold_start.h"
 #include "scenarios/kafka/inside/final_files.h"
 #include "scenarios/kafka/inside/log_tail.h"
 #include "scenarios/kafka/inside/logged_events.h"
+#include "scenarios/kafka/inside/node_errors.h"
 #include "scenarios/kafka/operations.h"
 #include "scenarios/kafka/polled_details.h"
 #include "scenarios/kafka/proxy/proxy.h"
@@ -94,6 +97,7 @@ public:
         return view_.image().topics.find(id);
     }
     KafkaOperations* operations() override { return &operations_; }
+    void follow(const std::vector<checkers::AdminRequest>& all) override { events_.follow(all); }
     void add_details(monitor::ClusterStatus& status) const override { details_.add_to(status); }
     bool has_offline_directory(std::string_view node) const override {
         return tails_.find(node)->second.has_offline_directory() &&
@@ -108,6 +112,7 @@ public:
 private:
     void add_host(const std::string& name, const auto& node);
     void emit_logged(const std::string& node);
+    void note_fault(const sim::Event& event);
     void write_clock();
     void note_overload();
     sim::Result<int, std::string> run_in_real_time(sim::Fiber& fiber, NodeProcess& jvm);
@@ -135,6 +140,7 @@ private:
     std::map<std::string, sim::Duration> start_ups_;
     std::map<std::string, LogTail, std::less<>> tails_;
     std::map<std::string, LoggedEvents> logged_;
+    NodeErrors errors_;
     std::set<std::string, std::less<>> shutting_down_;
     /// For each node that exited by itself, a description of its last exit.
     std::map<std::string, std::string> ended_by_itself_;
@@ -175,6 +181,8 @@ void RealCluster::add_host(const std::string& name, const auto& node) {
     sim::Host& added = simulation_.add_host({.name = name, .clock = node.clock, .disk = node.disk});
     if (node.bandwidth) simulation_.network().limit_host(added.id(), *node.bandwidth);
     hosts_[name] = &added;
+    if (node.disk.capacity_bytes < sim::DiskProfile().capacity_bytes)
+        errors_.faults.with_bad_disk.insert(name);
     start_ups_.emplace(name, node.start_up);
     tails_.try_emplace(name, nodes_.node(name).log());
 }
@@ -184,9 +192,12 @@ void RealCluster::emit_logged(const std::string& node) {
     const sim::Emitter emitter{process(node).id(), process(node).incarnation_id()};
     const auto on_line = [&](std::string_view line) {
         if (logged_.contains(node)) logged_.at(node).take(line, simulation_.now(), emitter);
+        errors_.on_line(node, line);
     };
-    for (const NodeErrorLogged& each : tails_.at(node).read(on_line))
+    for (const NodeErrorLogged& each : tails_.at(node).read(on_line)) {
         simulation_.trace().emit(simulation_.now(), emitter, each, {.changed = sim::Changed::kYes});
+        errors_.on_error(node, each, sim::EventId(simulation_.trace().size()));
+    }
 }
 
 std::vector<std::string> RealCluster::check_files(checkers::CheckerSet& checked,
@@ -194,6 +205,8 @@ std::vector<std::string> RealCluster::check_files(checkers::CheckerSet& checked,
     // In virtual time, the JVMs stand still while the simulation does not run.
     for (const auto& each : hosts_) nodes_.node(each.first).kill();
     for (const auto& each : hosts_) nodes_.node(each.first).stop();
+    // The clocks of the nodes went on while that of the run stood still.
+    if (!supervisor_) checked.setup().date_shift += loop_.left_out() + sim::Duration::seconds(1);
     const auto is_understood = [](const auto& each) { return each.second.knows_replicas(); };
     if (!plan_.topics.empty() && std::ranges::none_of(logged_, is_understood))
         outside.missing_checks.push_back(
@@ -201,6 +214,15 @@ std::vector<std::string> RealCluster::check_files(checkers::CheckerSet& checked,
     std::vector<std::string> notes = operations_.report(outside.unknowns);
     std::ranges::move(check_replica_files(plan_, *this, nodes_, view_.image(), checked, outside),
                       std::back_inserter(notes));
+    // If a node never recovers, liveness.cluster-recovers reports its errors.
+    const checkers::RunState& run = checked.run_state();
+    std::vector<checkers::Violation> errors = errors_.unexplained();
+    std::erase_if(errors, [&](const checkers::Violation& each) {
+        return run.healing().has_failed() && run.is_in_restart_loop(each.scope.node);
+    });
+    if (!errors.empty())
+        outside.findings.push_back(
+            {.property = checkers::Property::kBrokerLifecycle, .violations = std::move(errors)});
     return notes;
 }
 
@@ -286,6 +308,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     if (shutting_down_.contains(node.name)) return;
     emit_logged(node.name);
     tails_.at(node.name).begin_jvm();
+    errors_.on_start(node.name);
     proxy_->serve(fiber, node.name);
     for (const Service service : node.services) {
         if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection)
@@ -303,6 +326,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     // Without this event, the exit would look like an orderly shutdown.
     if (LoggedEvents* logged = sim::lookup(logged_, node.name); logged && status && *status != 0)
         fiber.incarnation().emit(logged->failure_of_exit(*status), {.changed = sim::Changed::kYes});
+    if (status) errors_.on_exit(node.name, *status, sim::EventId(simulation_.trace().size()));
     migration_.hold_back(fiber, node.name);
     ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
                                          : fmt::format("could not be started ({})", status.error());
@@ -314,10 +338,22 @@ sim::Result<int, std::string> RealCluster::run_in_real_time(sim::Fiber& fiber, N
     return *jvm.exit_status();
 }
 
+void RealCluster::note_fault(const sim::Event& event) {
+    NodeErrors::Faults& faults = errors_.faults;
+    faults.has_any |= event.as<model::FaultBegan>() != nullptr;
+    faults.has_damaged_message |= event.as<sim::FrameCorrupted>() != nullptr;
+    const auto* struck = event.as<sim::DiskFaultFired>();
+    const auto* wiped = event.as<sim::HostWiped>();
+    if (!wiped && (!struck || struck->effect == "slow" || struck->effect == "stuck")) return;
+    const std::string& name = simulation_.host(wiped ? wiped->host : struck->host).name();
+    if (struck) faults.with_bad_disk.insert(name);
+    const auto* node = sim::find_by(config_.nodes, name, &model::NodeConfig::name);
+    const bool votes = node ? node->is_controller() : hosts_.contains(name);
+    if (votes && (wiped || struck->effect != "fails")) faults.forgetful_voters.insert(name);
+}
+
 void RealCluster::on_event(const sim::Event& event) {
-    if (const auto* began = event.as<model::FaultBegan>()) {
-        return events_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
-    }
+    note_fault(event);
     if (const auto* fencing = event.as<model::BrokerFencingChanged>())
         return events_.on_fencing(*fencing);
     if (const auto* lost = event.as<sim::HostLostPower>()) {
@@ -338,6 +374,7 @@ void RealCluster::on_event(const sim::Event& event) {
 void RealCluster::shut_down(std::string_view node) {
     if (!process(node).alive()) return;
     shutting_down_.emplace(node);
+    errors_.on_shutdown(std::string(node));
     nodes_.node(node).terminate();
 }
 

@@ -33,6 +33,11 @@ void ViewEvents::emit() {
                                               .metadata_offset = std::nullopt},
                   {.changed = sim::Changed::kYes});
     }
+    while (requests_ && requests_seen_ < requests_->size()) {
+        const checkers::AdminRequest& asked = (*requests_)[requests_seen_++];
+        if (asked.kind == checkers::AdminRequest::Kind::kDeleteTopic)
+            being_deleted_.insert(asked.name);
+    }
     for (auto it = topics_.begin(); it != topics_.end();) {
         const auto& [name, topic] = *it;
         if (image.topics.find(topic.id) || being_deleted_.erase(name) == 0) {
@@ -49,11 +54,6 @@ void ViewEvents::emit() {
         topics_.insert_or_assign(name, topic);
     }
     before_ = image;
-}
-
-void ViewEvents::on_fault(const FaultPlan& planned) {
-    const auto* deletion = std::get_if<fault::DeleteTopic>(&planned.action);
-    if (deletion) being_deleted_.insert(deletion->topic);
 }
 
 void ViewEvents::emit_controller() {

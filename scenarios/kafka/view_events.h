@@ -5,7 +5,9 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "checkers/core/run_config.h"
 #include "model/events.h"
 #include "scenarios/run/target/cluster_under_test.h"
 
@@ -27,10 +29,9 @@ public:
 
     /// Emits the changes since the last call, on behalf of the controller's process.
     void emit();
-    /// Called when a fault of the plan starts. A topic counts as deleted only if a fault has
-    /// requested its deletion. If a topic disappears for any other reason, its records must be
-    /// reported as lost.
-    void on_fault(const FaultPlan& planned);
+    /// A topic counts as deleted only if one of these requests has asked for that. If a topic
+    /// disappears for any other reason, its records must not count as deleted.
+    void follow(const std::vector<checkers::AdminRequest>& requests) { requests_ = &requests; }
     /// Called for each such event, so that a poll does not repeat what a controller has logged.
     void on_fencing(const model::BrokerFencingChanged& event) {
         is_fenced_[event.broker] = event.fenced;
@@ -50,6 +51,8 @@ private:
     /// The last seen state of each topic that has not been deleted.
     std::map<std::string, model::metadata::TopicImage> topics_;
     std::map<std::int32_t, bool> is_fenced_;
+    const std::vector<checkers::AdminRequest>* requests_ = nullptr;
+    std::size_t requests_seen_ = 0;
     std::set<std::string> being_deleted_;
 };
 

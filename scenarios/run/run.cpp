@@ -205,7 +205,8 @@ bool Run::boot() {
     world_ = std::make_unique<World>(simulation_, plan_, std::move(*made), date_shift_of(options_));
     ClusterUnderTest& cluster = world_->cluster();
     const sim::Duration boot_limit = kBootLimit + cluster.start();
-    operator_ = std::make_unique<Operator>(*world_);
+    checkers_.setup().date_shift = date_shift_of(options_);
+    operator_ = std::make_unique<Operator>(*world_, checkers_.setup().admin_requests);
     const auto has_ended = [&] { return cluster.is_up() || cluster.has_failed_to_start(); };
     if (!await(boot_limit, has_ended) || !cluster.is_up()) {
         if (!has_to_stop()) give_up(cluster.why_not_up());

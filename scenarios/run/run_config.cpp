@@ -65,6 +65,17 @@ checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::Bro
                                .compacts = model::config::compacts(config.cleanup_policy),
                                .max_message_bytes = config.max_message_bytes,
                                .delete_retention = config.delete_retention};
+    const bool appends_time =
+        config.message_timestamp_type == model::config::MessageTimestampType::kLogAppendTime;
+    const bool keeps_size = config.compression_type == model::config::CompressionType::kProducer;
+    setup.deletion_settings = {
+        {"message.timestamp.type", appends_time ? "LogAppendTime" : "CreateTime"},
+        {"compression.type", keeps_size ? "producer" : "other"},
+        {"min.compaction.lag.ms", std::to_string(sim::whole_ms(config.min_compaction_lag))}};
+    for (const auto& [key, value] : plan.config) {
+        setup.own_keys.insert(key);
+        if (key.starts_with("remote.")) setup.deletion_settings[key] = value;
+    }
     if (!plan.assignment.empty()) {
         setup.replication_factor = static_cast<std::int32_t>(plan.assignment.front().size());
     }
@@ -459,6 +470,7 @@ checkers::RunConfig run_config(const Plan& plan) {
         const auto own = node.settings.empty() ? broker : broker_config(plan, node.settings);
         setup.nodes.back().timeouts = timeouts_of(node, own);
         setup.cluster.may_elect_uncleanly |= own.unclean_leader_election_enable;
+        if (node.is_broker()) setup.topic_defaults.push_back(topic_setup({}, own));
         if (!node.settings.empty()) setup.nodes.back().topics = topic_setups(plan, own);
     }
     setup.is_timing_known = is_timing_known(plan, setup);
@@ -485,7 +497,9 @@ checkers::RunConfig run_config_without_nodes(const Plan& plan) {
 }
 
 checkers::TopicSetup setup_of_topic(const Plan& plan, const TopicPlan& topic) {
-    return topic_setup(topic, broker_config(plan));
+    checkers::TopicSetup setup = topic_setup(topic, broker_config(plan));
+    setup.is_reported = true;
+    return setup;
 }
 
 }  // namespace assize::scenarios

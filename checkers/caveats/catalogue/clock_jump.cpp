@@ -30,6 +30,20 @@ void add_early_deletions(Observation& seen) {
     }
 }
 
+/// From outside, a deletion is explained if it was due by the clock with the largest error.
+void add_early_deletions_from_outside(Observation& seen) {
+    if (seen.run().white_box().retention().largest_clock_error_ms() == 0) return;
+    for (const state::SentBatch& each : seen.ledger().sends().batches()) {
+        if (each.base_offset == state::kNoOffset) continue;
+        const Range offsets{each.base_offset, each.base_offset + each.records};
+        const auto early = seen.run().deletions().of_record(each.partition, offsets.begin, &each);
+        if (!early || !early->is_by_clock) continue;
+        seen.add(Anomalies::all().without(kStuckClients | Anomalies{Anomaly::kNoRecovery}),
+                 {.partition = seen.ledger().partition_name(each.partition), .offsets = offsets},
+                 {each.first_sent, "the wrong wall clock of a broker made the records look older"});
+    }
+}
+
 /// Finds tombstones that a clock jump may have let compaction remove too early. The log cleaner
 /// measures delete.retention.ms with the broker's wall clock. Any broker may have been a replica,
 /// so the function adds up the clock jumps of all brokers.
@@ -147,7 +161,7 @@ void add_lingering_controller(Observation& seen) {
 void observe_clock_jump(Observation& seen) {
     add_invalid_timestamps(seen);
     if (!seen.setup().has_zookeeper()) add_lingering_controller(seen);
-    if (!seen.setup().sees_nodes) return;
+    if (!seen.setup().sees_nodes) return add_early_deletions_from_outside(seen);
     add_early_deletions(seen);
     add_early_tombstones(seen);
     add_late_coordinators(seen);

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// From outside, nobody checks whether a deletion was due. It must at least have been possible.
+/// A deletion that was not even possible is no known cause.
 bool may_be_due(const std::string& partition, const Observation& seen) {
     const TopicSetup* topic = seen.setup().topic(topic_of(partition));
     return seen.setup().sees_nodes || seen.trackers().outside.has_deleting_fault ||

@@ -402,6 +402,8 @@ void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     run_impact.lost = std::max(
         run_impact.lost, violations_of(verdict, Property::kAckedSurvives) -
                              exposure_of(verdict, Property::kAckedSurvives, "at_another_offset"));
+    run_impact.deleted = exposure_of(verdict, Property::kAckedSurvives, "deleted") +
+                         exposure_of(verdict, Property::kAckedSurvives, "also_deleted");
     run_impact.skipped = skipped_by_consumers(verdict);
     for (const GroupSummary& group : verdict.groups)
         run_impact.skipped += skipped_by(group, verdict);

@@ -12,26 +12,24 @@ namespace assize::checkers {
 
 using namespace model;
 
-namespace {
-
-// The wall clock time at the start of a run, which is 2026-01-01T00:00:00Z.
-constexpr std::int64_t kWallMsAtStart = 1'767'225'600'000;
-
-std::int64_t true_ms(sim::Instant at) {
+std::int64_t true_wall_ms(sim::Instant at) {
+    // The wall clock time at the start of a run, which is 2026-01-01T00:00:00Z.
+    constexpr std::int64_t kWallMsAtStart = 1'767'225'600'000;
     return kWallMsAtStart + sim::whole_ms(at.since_origin());
 }
 
-/// Formats a number of milliseconds in a suitable unit, such as "8 days" or "90 s".
-std::string span_in_words(std::int64_t ms) {
+std::string age_in_words(std::int64_t ms) {
     constexpr std::int64_t kDay = 86'400'000;
     if (ms >= 2 * kDay) return fmt::format("{} days", ms / kDay);
     if (ms >= 10'000) return fmt::format("{} s", ms / 1000);
     return fmt::format("{} ms", ms);
 }
 
+namespace {
+
 std::string clock_in_words(std::int32_t broker, std::int64_t ahead_ms) {
     return fmt::format("the wall clock of broker {} was {} {}", broker,
-                       span_in_words(std::abs(ahead_ms)), ahead_ms < 0 ? "behind" : "ahead");
+                       age_in_words(std::abs(ahead_ms)), ahead_ms < 0 ? "behind" : "ahead");
 }
 
 }  // namespace
@@ -126,7 +124,7 @@ void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& repl
     }
     const auto batches = indexes_.sum(replica_ref.key, {deletion.begin, deletion.end});
     if (!batches || batches->largest_timestamp_ms < 0) return;  // The age is unknown.
-    const std::int64_t age_ms = true_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
+    const std::int64_t age_ms = true_wall_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
     // The checker ignores a clock error of less than 1% of the limit.
     deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
     if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {

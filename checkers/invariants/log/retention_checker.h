@@ -18,6 +18,14 @@
 
 namespace assize::checkers {
 
+/// After a change of a setting, the logs of a broker may still use the old value for this long.
+inline constexpr sim::Duration kSettingsSettle = sim::Duration::seconds(10);
+
+/// Returns the time of a correct wall clock, in milliseconds since 1970.
+std::int64_t true_wall_ms(sim::Instant at);
+/// Formats a number of milliseconds in a suitable unit, such as "8 days" or "90 s".
+std::string age_in_words(std::int64_t ms);
+
 /// The retention limits that a broker applies to a partition.
 struct RetentionTerms {
     /// retention.ms, or std::nullopt if there is no time limit.
@@ -78,6 +86,9 @@ public:
                                         sim::Instant at) const {
         return rule_ ? rule_(partition, broker, at) : std::nullopt;
     }
+
+    /// Returns the largest error that the wall clock of any node has had so far.
+    std::function<std::int64_t()> largest_clock_error_ms = [] { return std::int64_t{0}; };
 
     /// Returns the deletions in all logs of a partition, oldest first. The result is empty if the
     /// topic was deleted.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdlib>
 
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
@@ -9,9 +10,6 @@
 namespace assize::checkers {
 
 namespace {
-
-// After a broker has applied a new setting, its logs may still use the old value for this long.
-constexpr sim::Duration kSettling = sim::Duration::seconds(10);
 
 /// Parses the value of a limit. Returns std::nullopt for -1, which means unlimited.
 std::optional<std::int64_t> limit_of(std::string_view text) {
@@ -41,6 +39,7 @@ void RetentionSettings::on_event(const Events& event) {
     const auto* jumped = event.as<sim::WallClockJumped>();
     const auto* drifts = event.as<sim::WallDriftChanged>();
     if (!jumped && !drifts) return;
+    largest_error_ms_ = largest_clock_error_ms(event.at);
     Clock& clock = clocks_[jumped ? jumped->host : drifts->host];
     clock.ahead = clock.ahead_at(event.at);
     clock.since = event.at;
@@ -77,6 +76,13 @@ std::int64_t RetentionSettings::clock_ahead_ms(std::int32_t broker, sim::Instant
     const auto clock = host == host_of_.end() ? clocks_.end() : clocks_.find(host->second);
     if (clock == clocks_.end()) return 0;
     return sim::whole_ms(clock->second.ahead_at(at));
+}
+
+std::int64_t RetentionSettings::largest_clock_error_ms(sim::Instant now) const {
+    std::int64_t largest = largest_error_ms_;
+    for (const auto& each : host_of_)
+        largest = std::max(largest, std::abs(clock_ahead_ms(each.first, now)));
+    return largest;
 }
 
 // --- Settings ------------------------------------------------------------------------------
@@ -122,7 +128,7 @@ bool RetentionSettings::has_settled(const Change& change, std::int32_t broker,
     const auto applied = znodes_.find({broker, change.topic});
     if (applied == znodes_.end()) return false;
     const auto first = applied->second.lower_bound(change.offset);
-    return first != applied->second.end() && at - first->second >= kSettling;
+    return first != applied->second.end() && at - first->second >= kSettingsSettle;
 }
 
 void RetentionSettings::apply(const Change& change, std::string_view topic, Limits& limits) const {
@@ -155,7 +161,7 @@ std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partitio
     const TopicSetup* setup = setup_.topic_at(broker, topic);
     if (!setup) return std::nullopt;
     const Applied applied = sim::value_or(applied_, broker, Applied());
-    const bool settles = at - applied.changed_at < kSettling;
+    const bool settles = at - applied.changed_at < kSettingsSettle;
 
     Limits limits{setup->retention_ms, setup->retention_bytes, setup->deletes};
     RetentionTerms in_force{.clock_ahead_ms = clock_ahead_ms(broker, at),

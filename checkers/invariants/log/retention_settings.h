@@ -35,6 +35,8 @@ public:
     /// the topic is unknown.
     std::optional<RetentionTerms> terms(std::string_view partition, std::int32_t broker,
                                         sim::Instant at) const;
+    /// Returns the largest error that the wall clock of any node has had until `now`.
+    std::int64_t largest_clock_error_ms(sim::Instant now) const;
 
 private:
     /// A change of a dynamic setting. With KRaft, `offset` is the change's offset in the metadata
@@ -87,6 +89,7 @@ private:
     std::map<std::pair<std::int32_t, std::string>, std::map<std::int64_t, sim::Instant>> znodes_;
     std::map<std::int32_t, sim::HostId> host_of_;  // By broker.
     std::map<sim::HostId, Clock> clocks_;          // By host.
+    std::int64_t largest_error_ms_ = 0;            // Until the last change of a clock.
 };
 
 }  // namespace assize::checkers

@@ -48,7 +48,7 @@ void AckedSurvives::on_event(const Events& event) {
     if (const auto* ended = event.as<model::SendEnded>()) {
         if (event.emitter) on(*ended, event);
     } else if (const auto* deleted = event.as<model::TopicDeleted>()) {
-        forget_topic(deleted->topic);
+        forget_topic(deleted->topic, event.id);
     } else {
         on_batch(event);
         on_read(event);
@@ -136,13 +136,13 @@ void AckedSurvives::on_read(const Events& event) {
     }
 }
 
-/// Marks the partitions of a topic as deleted. Losing their records is not a violation.
-void AckedSurvives::forget_topic(std::string_view topic) {
+/// Marks the partitions of a topic as deleted.
+void AckedSurvives::forget_topic(std::string_view topic, sim::EventId event) {
     for (std::uint32_t number = names_.size(); number-- > 0;) {
         if (partitions_[number].is_deleted || topic_of(names_[number]) != topic) continue;
         names_.renew(number);
         partitions_.push_back({.responses = partitions_[number].responses});
-        partitions_[number] = {.is_deleted = true};
+        partitions_[number] = {.is_deleted = true, .deleted_at = event};
     }
 }
 
@@ -233,14 +233,26 @@ bool AckedSurvives::is_compacted_away(const Acked& acked) const {
 std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, const RunState& run,
                                                         Tally& tally) const {
     const Partition& partition = partitions_[acked.partition];
-    if (partition.is_deleted) return lost_earlier(acked);
+    const std::string& name = names_[acked.partition];
+    if (partition.is_deleted) {
+        auto unasked = run.deletions().of_topic(topic_of(name));
+        if (unasked) return Lost{acked, nullptr, {}, partition.deleted_at, std::move(unasked)};
+        auto lost = lost_earlier(acked);
+        tally.also_deleted += lost ? 0 : 1;
+        return lost;
+    }
     const auto count_in = [](std::int64_t& count) -> std::optional<Lost> {
         count += 1;
         return std::nullopt;
     };
     tally.acknowledged += 1;
     tally.with_all += acked.acks < 0 ? 1 : 0;
-    if (acked.offset < partition.deleted_below) {
+    const state::SentBatch* batch =
+        acked.ref.known() ? ledger_.sends().batch_of(acked.ref) : nullptr;
+    auto early = run.deletions().of_record(ledger_.find_partition(name), acked.offset, batch);
+    // The events of the nodes settle what clients cannot know.
+    if (early && !early->is_certain && ledger_.sees_nodes()) early.reset();
+    if (acked.offset < partition.deleted_below && !early) {
         const auto lost = lost_earlier(acked);
         return lost ? lost : count_in(tally.deleted);
     }
@@ -262,10 +274,52 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     }
     const auto found = partition.read.find(acked.offset);
     if (found && found->value == acked.value) return count_in(tally.survived);
-    if (!found && is_compacted_away(acked)) return count_in(tally.deleted);
+    if (!found && is_compacted_away(acked)) {
+        auto too_early = run.deletions().of_compacted(batch);
+        if (!too_early) return count_in(tally.deleted);
+        if (!early) early = std::move(too_early);
+    }
+    if (!found && early && !early->is_certain) {
+        tally.why_unknown = "clients cannot tell whether their deletion was due";
+        return count_as_unknown();
+    }
     if (!found && acked.ref.known() && may_have_unseen_tombstone(acked.ref, run))
         return count_as_unknown();
-    return Lost{acked, &*partition.final_read, found ? std::optional(found->value) : std::nullopt};
+    if (found) return Lost{acked, &*partition.final_read, found->value};
+    return Lost{acked, &*partition.final_read, std::nullopt, state::kNoEvent, std::move(early)};
+}
+
+/// Judges the deletions of records whose producer got no offset, as with acks=0.
+void AckedSurvives::judge_without_offsets(const RunState& run, Findings& findings,
+                                          Tally& tally) const {
+    ledger_.sends().for_each([&](state::SendRef ref) {
+        const state::Send send = ledger_.sends().at(ref);
+        if (!send.ok() || send.offset != state::kNoOffset ||
+            ledger_.record_index().row_of(ref).fate != state::SendFate::kDeleted)
+            return;
+        const state::RecordLocation last = ledger_.record_index().locations_of(ref).back();
+        const auto early =
+            run.deletions().of_record(last.partition, last.offset, ledger_.sends().batch_of(ref));
+        if (!early || ledger_.sees_nodes() ||
+            run.may_compact(ledger_.partition_name(last.partition))) {
+            tally.also_deleted += 1;
+            return;
+        }
+        const std::string summary =
+            fmt::format("record {} was deleted, although {}", ledger_.name_of(ref), early->why);
+        (early->is_certain ? findings.violations : findings.doubts)
+            .push_back({.anomaly = Anomaly::kLostWrite,
+                        .scope = scope_of(ledger_, ref, last),
+                        .at = early->seen,
+                        .describe =
+                            [summary, seen = early->seen](PropertyVerdict& verdict) {
+                                verdict.summary = verdict.observed = summary;
+                                verdict.expected = "no deletion before it is due";
+                                verdict.witness = {{seen, "violated here"}};
+                            },
+                        .producer = producer_of(ledger_, ref),
+                        .acks = send.acks});
+    });
 }
 
 std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked) const {
@@ -316,6 +370,7 @@ Findings AckedSurvives::finish(const RunState& run) {
             findings.violations.push_back(std::move(each));
         }
     }
+    if (without_offset_ > 0) judge_without_offsets(run, findings, found);
     findings.was_tested = found.acknowledged > 0;
     findings.reports_doubts_first = found.unknown > 0 && found.has_unknown_with_all;
     findings.exposure = {{"acknowledged", found.acknowledged},
@@ -325,9 +380,10 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.moved > 0) findings.exposure["at_another_offset"] = found.moved;
+    if (found.also_deleted > 0) findings.exposure["also_deleted"] = found.also_deleted;
     if (found.unknown <= 0) return findings;
-    const std::string why =
-        found.unread.empty() ? kUnseenTombstone : why_unread(*found.unread.begin(), run);
+    std::string why = found.why_unknown.empty() ? kUnseenTombstone : found.why_unknown;
+    if (!found.unread.empty()) why = why_unread(*found.unread.begin(), run);
     findings.doubts = {unchecked_records(found.unknown, why)};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;
@@ -400,8 +456,15 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
     verdict.subjects = {
         {"records", where, acked.offset, acked.offset + 1},
         {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
+    if (lost.early) {
+        verdict.summary =
+            fmt::format("record {} of {} was acknowledged and then deleted, although {}", value,
+                        where, lost.early->why);
+    }
     if (!lost.read) {
-        verdict.observed = "a broker without it became the leader, before its offset was deleted";
+        verdict.observed =
+            lost.early ? "its topic was deleted"
+                       : "a broker without it became the leader, before its offset was deleted";
         verdict.witness = {{acked.event, std::string(kTheGuarantee), StepKind::kPromise},
                            {lost.election, "violated here"}};
         keep_few(verdict.witness);

@@ -21,7 +21,8 @@ namespace assize::checkers {
 /// Checks durability.acked-survives: the final read must find each acknowledged record at its
 /// offset and with its value. Records may be missing if they were deleted by retention, by
 /// DeleteRecords, or together with their topic. Compaction may also remove a record if a later
-/// record has the same key, or if the record is an expired tombstone.
+/// record has the same key, or if the record is an expired tombstone. Each of these deletions must
+/// have been due (see DueDeletions).
 ///
 /// If the final read could not reach a record, the result is undecided. However, the record is lost
 /// if no replica that can become the leader has the record. Before the run has ended, the checker
@@ -90,6 +91,7 @@ private:
         /// True if the topic was deleted. If the partition's name is used again, it gets a new
         /// entry in `partitions_`.
         bool is_deleted = false;
+        sim::EventId deleted_at = state::kNoEvent;
 
         // The following fields are set after the run.
         std::int64_t deleted_below = 0;
@@ -103,8 +105,9 @@ private:
         const FinalRead* read;
         /// The value that the final read found at the lost record's offset, if any.
         std::optional<Value> instead;
-        /// The election that lost the record. Set only if `read` is null.
+        /// The election or the deletion that lost the record. Set only if `read` is null.
         sim::EventId election = state::kNoEvent;
+        std::optional<EarlyDeletion> early = std::nullopt;
     };
     struct Tally {
         /// The partitions that have records that could not be checked.
@@ -115,6 +118,8 @@ private:
         std::int64_t with_all = 0;  // Acknowledged with acks=all.
         std::int64_t survived = 0;
         std::int64_t deleted = 0;
+        std::int64_t also_deleted = 0;  // Deleted records that `acknowledged` does not include.
+        std::string why_unknown = {};
         std::int64_t lost = 0;
         std::int64_t moved = 0;  // The part of `lost` that is in the log at another offset.
         std::int64_t unknown = 0;
@@ -124,7 +129,7 @@ private:
     void on(const model::SendEnded& payload, const sim::Event& event);
     void on_batch(const Events& event);
     void on_read(const Events& event);
-    void forget_topic(std::string_view topic);
+    void forget_topic(std::string_view topic, sim::EventId event);
     /// Returns the index in `partitions_` of the newest partition that has this name.
     std::uint32_t number_of(std::string_view partition);
     Value value_of(std::string_view text);
@@ -141,6 +146,7 @@ private:
     /// Checks whether a deleted record had already been lost in an election before the deletion.
     /// The final read cannot detect such a loss. Returns the loss, if any.
     std::optional<Lost> lost_earlier(const Acked& acked) const;
+    void judge_without_offsets(const RunState& run, Findings& findings, Tally& tally) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
     Findings so_far(const RunState& run) const;

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
@@ -58,8 +60,7 @@ public:
         }
         if (!acknowledged) return;
         if (!response.offset) {
-            const sim::Duration age = response.at - acknowledged->began_at;
-            if (age >= run_.setup().cluster.offsets_retention) return;
+            if (may_have_expired(*acknowledged, response.at)) return;
             return add(Property::kOffsetsSurvive, *acknowledged, std::nullopt, response.event);
         }
         for (const auto& [event, reset] : run_.obstacles().resets) {
@@ -84,6 +85,27 @@ public:
     }
 
 private:
+    /// An old offset expires only while its partition has no owner. In a classic group, that must
+    /// have lasted for offsets.retention.minutes. A member that has lost its partition may have
+    /// been removed long before it noticed, so it does not count as an owner.
+    bool may_have_expired(const CommitRequest& commit, sim::Instant until) const {
+        const sim::Duration retention = run_.setup().cluster.offsets_retention;
+        if (until - commit.began_at < retention) return false;
+        const state::ReadSpans& spans = run_.ledger().read_spans();
+        sim::Instant owned_until = commit.began_at;
+        for (const ReadSpan& each : spans.all()) {
+            if (each.group != group_ || each.partition != partition_ || each.turns.empty() ||
+                each.turns.front().at >= until || each.over_at < commit.began_at)
+                continue;
+            const ConsumerSetup* member = run_.setup().consumer(spans.reader_name(each.reader));
+            if (!member || !member->membership || !member->membership->is_classic) return true;
+            if (each.turns.front().at - owned_until >= retention) return true;
+            if (each.end != state::ReadSpanEnd::kLost)
+                owned_until = std::max(owned_until, std::min(each.over_at, until));
+        }
+        return until - owned_until >= retention;
+    }
+
     void check_decrease(const CommitRequest& before, const CommitRequest& after, sim::EventId at) {
         if (after.offset >= before.offset) return;
         add(Property::kCommitMonotonic, before, after.offset, at);

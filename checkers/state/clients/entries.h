@@ -99,6 +99,9 @@ struct SentBatch {
     std::optional<sim::Instant> in_flight_since = std::nullopt;
     /// If the batch failed, how long its last request had been waiting for a response.
     sim::Duration waited = sim::Duration::zero();
+    sim::Instant first_sent_at = sim::Instant::origin();
+    std::int64_t max_timestamp_ms = -1;
+    std::uint32_t bytes = 0;
 };
 
 /// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER and was retried.
@@ -233,11 +236,12 @@ struct ReadSpan {
     sim::Instant over_at = sim::Instant::never();
     ReadSpanEnd end = ReadSpanEnd::kNone;
 
-    // The next three fields are set only if the span contains a final read, which is the read of
+    // The next four fields are set only if the span contains a final read, which is the read of
     // all records at the end of the run. That read covered the offsets [final_from, final_end).
     sim::EventId final_read = kNoEvent;
     std::int64_t final_from = 0;
     std::int64_t final_end = 0;
+    sim::Instant final_at = sim::Instant::origin();
 
     bool is_final() const { return final_read != kNoEvent; }
     bool concerns_group() const { return group != kNoNumber; }

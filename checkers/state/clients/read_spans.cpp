@@ -73,6 +73,7 @@ void ReadSpans::on(const model::FinalReadEnded& payload, const sim::Event& event
     read_span->final_read = event.id;
     read_span->final_from = payload.from;
     read_span->final_end = payload.end;
+    read_span->final_at = event.at;
 }
 
 void ReadSpans::on(const model::PartitionAssigned& payload, const sim::Event& event) {

@@ -108,6 +108,9 @@ SentBatch& Sends::new_batch(const model::ProducerBatchSent& payload, const sim::
                                         .crc = payload.crc,
                                         .records = static_cast<std::uint32_t>(payload.records)});
     batch.first_sent = event.id;
+    batch.first_sent_at = event.at;
+    batch.max_timestamp_ms = payload.max_timestamp_ms;
+    batch.bytes = payload.bytes;
     batch.broker = payload.broker.value();
     batch.first_run = static_cast<std::uint32_t>(runs_.size());
     auto& sends = producers_[producer].sends;

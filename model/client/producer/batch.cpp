@@ -118,6 +118,10 @@ void ProducerBatch::renumber(const wire::ProducerStamp& stamp) {
     set_stamp(stamp);
 }
 
+std::int64_t ProducerBatch::max_timestamp_ms() const {
+    return wire::unchecked_batch(bytes_->span()).max_timestamp_ms();
+}
+
 std::uint32_t ProducerBatch::checksum() const {
     const auto batch = wire::first_batch(bytes_->span());
     INVARIANT(batch, "a producer can read its own batch");

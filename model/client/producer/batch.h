@@ -127,6 +127,8 @@ public:
     const std::vector<NumberedRecords>& numbered() const { return numbered_; }
     /// Returns the checksum in the batch header. Requires: closed().
     std::uint32_t checksum() const;
+    /// Requires: closed().
+    std::int64_t max_timestamp_ms() const;
 
     /// Adds a record if there is space, or if it is the first.
     std::optional<SentRecord> try_append(const ProducerRecord& record, std::int64_t timestamp_ms,

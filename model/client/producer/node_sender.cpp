@@ -121,7 +121,9 @@ void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
                                 .crc = batch->checksum(),
                                 .attempt = batch->attempts() + 1,
                                 .acks = static_cast<std::int8_t>(config_.acks),
-                                .rebootstraps = metadata_.rebootstraps()};
+                                .rebootstraps = metadata_.rebootstraps(),
+                                .bytes = static_cast<std::uint32_t>(batch->size()),
+                                .max_timestamp_ms = batch->max_timestamp_ms()};
         if (const auto& stamp = batch->stamp()) {
             event.producer_id = stamp->id.value();
             event.producer_epoch = stamp->epoch.value();

@@ -112,6 +112,8 @@ std::vector<PartitionBatch> batches_in(const wire::ProduceRequest& request,
 
 model::ProducerBatchSent with_stamp_of(const wire::RecordBatchView& batch,
                                        model::ProducerBatchSent event) {
+    event.bytes = static_cast<std::uint32_t>(batch.size_bytes());
+    event.max_timestamp_ms = batch.max_timestamp_ms();
     if (const auto stamp = batch.producer(); stamp && stamp->base_sequence) {
         event.producer_id = stamp->id.value();
         event.producer_epoch = stamp->epoch.value();

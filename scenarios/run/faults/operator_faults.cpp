@@ -21,6 +21,7 @@ namespace assize::scenarios {
 
 namespace {
 
+using checkers::AdminRequest;
 using model::client::Admin;
 using model::client::ConfigTarget;
 
@@ -45,12 +46,16 @@ Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     return wishes;
 }
 
-auto altering(ConfigTarget resource, std::string name, Wishes wishes) {
-    return [resource, name = std::move(name), wishes = std::move(wishes)](sim::Fiber& fiber,
-                                                                          Admin& admin) {
+auto altering(Operator& by, ConfigTarget resource, std::string name, Wishes wishes) {
+    return [&by, resource, name = std::move(name), wishes = std::move(wishes)](sim::Fiber& fiber,
+                                                                               Admin& admin) {
         Effect::Response response;
         for (const auto& [key, value] : wishes) {
-            response = response_of(admin.alter_config(fiber, resource, name, key, value));
+            const auto kind = resource == ConfigTarget::kTopic ? AdminRequest::Kind::kSetTopicKey
+                                                               : AdminRequest::Kind::kSetBrokerKey;
+            response = response_of(by.declare({{kind, name, key, value}}, [&] {
+                return admin.alter_config(fiber, resource, name, key, value);
+            }));
             if (!response.error.empty()) break;
         }
         return response;
@@ -93,22 +98,29 @@ EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
 constexpr FaultWords kCreateTopicWords{"create topic $1 with $2 partitions", "operator",
                                        "the operator creates topic $1"};
 
-EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
+EffectResult make_effect(const fault::CreateTopic& create, const FaultTools& tools) {
     const TopicPlan& topic = create.topic;
-    return Effect{.what = described(kCreateTopicWords, topic.name, topic.partitions),
-                  .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
-                      return response_of(admin.create_topic(fiber, topic));
-                  }};
+    std::vector<AdminRequest> keys{{AdminRequest::Kind::kSetTopicKey, topic.name}};
+    for (const auto& [key, value] : topic.config)
+        keys.push_back({AdminRequest::Kind::kSetTopicKey, topic.name, key, value});
+    return Effect{
+        .what = described(kCreateTopicWords, topic.name, topic.partitions),
+        .ask = [&by = tools.by_operator, keys, topic = new_topic(topic)](sim::Fiber& fiber,
+                                                                         Admin& admin) {
+            return response_of(by.declare(keys, [&] { return admin.create_topic(fiber, topic); }));
+        }};
 }
 
 constexpr FaultWords kDeleteTopicWords{"delete topic $1", "operator",
                                        "the operator deletes topic $1"};
 
-EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
-    return Effect{.what = described(kDeleteTopicWords, del.topic),
-                  .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
-                      return response_of(admin.delete_topic(fiber, topic));
-                  }};
+EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools& tools) {
+    return Effect{
+        .what = described(kDeleteTopicWords, del.topic),
+        .ask = [&by = tools.by_operator, topic = del.topic](sim::Fiber& fiber, Admin& admin) {
+            return response_of(by.declare({{AdminRequest::Kind::kDeleteTopic, topic}},
+                                          [&] { return admin.delete_topic(fiber, topic); }));
+        }};
 }
 
 /// Rewrites the znode of a topic, as an old tool that does not know topic ids would do.
@@ -162,7 +174,8 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     for (const auto& [key, value] : alter.config)
         what.arguments.back() += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
-    const auto undo = altering(ConfigTarget::kTopic, alter.topic, as_made(tools.world, alter));
+    const auto undo =
+        altering(tools.by_operator, ConfigTarget::kTopic, alter.topic, as_made(tools.world, alter));
     const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
                                                                             Admin& admin) {
         // Do not restore the settings if a real client has deleted the topic. The admin client
@@ -172,13 +185,14 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
         const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
         return is_gone ? Effect::Response{} : undo(fiber, admin);
     };
-    return Effect{.what = std::move(what),
-                  .ask = altering(ConfigTarget::kTopic, alter.topic, std::move(set)),
-                  .ask_back = ask_back,
-                  .keys = sim::keys_of(alter.config)};
+    return Effect{
+        .what = std::move(what),
+        .ask = altering(tools.by_operator, ConfigTarget::kTopic, alter.topic, std::move(set)),
+        .ask_back = ask_back,
+        .keys = sim::keys_of(alter.config)};
 }
 
-EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
+EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools& tools) {
     const std::string name = alter.broker ? std::to_string(*alter.broker) : "";
     FaultDescription what =
         described(kAlterWords, alter.broker ? "broker " + name : "all brokers", "");
@@ -188,10 +202,11 @@ EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
         unset.emplace(key, std::nullopt);
     }
     Wishes set(alter.config.begin(), alter.config.end());
-    return Effect{.what = std::move(what),
-                  .ask = altering(ConfigTarget::kBroker, name, std::move(set)),
-                  .ask_back = altering(ConfigTarget::kBroker, name, std::move(unset)),
-                  .keys = sim::keys_of(alter.config)};
+    return Effect{
+        .what = std::move(what),
+        .ask = altering(tools.by_operator, ConfigTarget::kBroker, name, std::move(set)),
+        .ask_back = altering(tools.by_operator, ConfigTarget::kBroker, name, std::move(unset)),
+        .keys = sim::keys_of(alter.config)};
 }
 
 constexpr FaultWords kDeleteRecordsWords{"delete $1 below $2", "operator",
@@ -199,14 +214,19 @@ constexpr FaultWords kDeleteRecordsWords{"delete $1 below $2", "operator",
 constexpr FaultWords kDeleteAllRecordsWords{"delete all of $1", "operator",
                                             "the operator deletes all records of $1"};
 
-EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
+EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools& tools) {
     const auto partition = TRY(partition_named(del.partition));
     std::optional<model::Offset> before;
     if (del.before >= 0) before = model::Offset(del.before);
+    const AdminRequest request{
+        .kind = AdminRequest::Kind::kDeleteRecords, .name = del.partition, .before = del.before};
     return Effect{.what = before ? described(kDeleteRecordsWords, del.partition, del.before)
                                  : described(kDeleteAllRecordsWords, del.partition),
-                  .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
-                      return response_of(admin.delete_records(fiber, partition, before));
+                  .ask = [&by = tools.by_operator, request, partition, before](sim::Fiber& fiber,
+                                                                               Admin& admin) {
+                      return response_of(by.declare({request}, [&] {
+                          return admin.delete_records(fiber, partition, before);
+                      }));
                   }};
 }
 

@@ -162,8 +162,9 @@ EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTool
 /// Sends each kind of admin request once. The responses are ignored, because the checkers judge the
 /// effects of the requests.
 void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& login,
-                       const Bindings& acls) {
+                       const Bindings& acls, Operator& by) {
     using model::client::ConfigTarget;
+    using enum checkers::AdminRequest::Kind;
     const model::TopicPartition first{login.topic, 0};
     const std::string broker = std::to_string(login.broker);
     (void)admin.alter_config(fiber, ConfigTarget::kTopic, login.topic, "segment.jitter.ms", "1");
@@ -172,10 +173,12 @@ void try_to_administer(sim::Fiber& fiber, Admin& admin, const fault::LogIn& logi
     (void)admin.create_partitions(fiber, login.topic, 8);
     (void)admin.elect_leader(fiber, first, model::client::RequestedElection::kPreferred);
     (void)admin.reassign(fiber, first, std::vector{model::BrokerId(login.broker)});
-    (void)admin.delete_records(fiber, first, std::nullopt);
+    (void)by.declare({{kDeleteRecords, to_string(first)}},
+                     [&] { return admin.delete_records(fiber, first, std::nullopt); });
     (void)admin.alter_scram_credential(fiber, "other", "SCRAM-SHA-256", "password");
     for (const auto& acl : acls) (void)admin.create_acl(fiber, acl);
-    (void)admin.delete_topic(fiber, login.topic);
+    (void)by.declare({{kDeleteTopic, login.topic}},
+                     [&] { return admin.delete_topic(fiber, login.topic); });
 }
 
 constexpr FaultWords kLogInWords{"log in at $1 as $2 ($3) and describe $4", "operator",
@@ -193,10 +196,10 @@ EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
     const auto stopped = std::make_shared<bool>(false);
     const Bindings acls = bindings_of(
         tools.world.plan(), {.user = login.user, .allow = {"Describe"}, .group = login.user});
-    const auto ask = [=, topic = login.topic](sim::Fiber& fiber, Admin&) {
+    const auto ask = [=, &by = tools.by_operator, topic = login.topic](sim::Fiber& fiber, Admin&) {
         if (login.way == fault::LogIn::Way::kAdministers) {
             Admin admin(fiber, {address}, config);
-            try_to_administer(fiber, admin, login, acls);
+            try_to_administer(fiber, admin, login, acls, by);
         }
         while (!*stopped) {
             Admin admin(fiber, {address}, config);

@@ -14,6 +14,7 @@
 #include "sim/simulation.h"
 
 namespace assize::checkers {
+struct AdminRequest;
 class CheckerSet;
 struct OutsideEvidence;
 }  // namespace assize::checkers
@@ -103,6 +104,9 @@ public:
 
     /// Returns null for the model.
     virtual KafkaOperations* operations() { return nullptr; }
+    /// Names the growing list of the operators' requests, which tells a deleted topic from a lost
+    /// one. Requires: The list exists as long as the simulation runs.
+    virtual void follow(const std::vector<checkers::AdminRequest>&) {}
     /// Returns true if the node is a running broker that has taken a log directory offline.
     virtual bool has_offline_directory(std::string_view) const { return false; }
     /// Returns true if the partition's leader has reported that its high watermark has reached the

@@ -10,12 +10,16 @@ namespace assize::scenarios {
 
 using namespace sim::literals;
 
-Operator::Operator(World& world)
-    : world_(world), process_(world.add_helper("operator", [](sim::Fiber& fiber) {
+Operator::Operator(World& world, std::vector<checkers::AdminRequest>& declared)
+    : world_(world),
+      declared_(declared),
+      process_(world.add_helper("operator", [](sim::Fiber& fiber) {
           // Jobs run as fibers of this process, so the process must never end.
           sim::Condition never;
           never.wait(fiber);
-      })) {}
+      })) {
+    world.cluster().follow(declared);
+}
 
 void Operator::begin(Job job) {
     jobs_ += 1;

@@ -1,7 +1,9 @@
 #pragma once
 
 #include <functional>
+#include <vector>
 
+#include "checkers/core/run_config.h"
 #include "model/client/admin/admin.h"
 #include "scenarios/run/target/world.h"
 #include "sim/sync/mutex.h"
@@ -18,9 +20,25 @@ public:
     /// The time after which the admin client gives up on one attempt of a request.
     static constexpr sim::Duration kRequestTimeout = sim::Duration::seconds(5);
 
-    /// Requires: `world` must outlive this object, and this object must exist as long as the
+    /// Requires: The arguments must outlive this object, and this object must exist as long as the
     /// simulation runs.
-    explicit Operator(World& world);
+    Operator(World& world, std::vector<checkers::AdminRequest>& declared);
+
+    /// Calls `ask`, and tells the checkers that it makes the requests. Without that, they report
+    /// the records that the requests delete as lost.
+    template <class Ask>
+    auto declare(const std::vector<checkers::AdminRequest>& requests, const Ask& ask) {
+        const std::size_t first = declared_.size();
+        const sim::Instant began = world_.simulation().now();
+        for (const auto& each : requests) declared_.emplace_back(each).began = began;
+        auto result = ask();
+        for (std::size_t i = first; i < first + requests.size(); ++i) {
+            declared_[i].ended = world_.simulation().now();
+            // An attempt that has timed out can still arrive.
+            declared_[i].has_succeeded = result && declared_[i].ended < began + kRequestTimeout;
+        }
+        return result;
+    }
 
     /// Starts a job as soon as the simulation continues. Jobs run concurrently.
     void begin(Job job);
@@ -45,6 +63,7 @@ public:
 
 private:
     World& world_;
+    std::vector<checkers::AdminRequest>& declared_;
     sim::Process& process_;
     sim::Mutex moves_;
     sim::Mutex passwords_;

@@ -458,7 +458,9 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     say_if_real_run(choice->path, common);
-    const supervisor::Clock clock = choose_clock(options.real_time);
+    const auto allowed = choose_clock(options.real_time);
+    if (!allowed) return print_error(allowed.error());
+    const supervisor::Clock clock = *allowed;
     ConfirmOptions chosen = options;
     if (!options.releases.empty()) chosen.on = options.releases.front();
     auto adaptation = adapt_chosen(*choice, clock, chosen, common);

@@ -39,15 +39,15 @@ sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Pla
     return std::move(*found);
 }
 
-supervisor::Clock choose_clock(bool real_time) {
+sim::Result<supervisor::Clock, LoadError> choose_clock(bool real_time) {
     if (real_time) return supervisor::Clock::kReal;
     const auto obstacle = supervisor::find_obstacle();
     if (!obstacle) return supervisor::Clock::kVirtual;
-    fmt::print(
-        stderr,
-        "assize: Kafka runs in real time, so the seed does not determine the run. Assize {}\n",
-        *obstacle);
-    return supervisor::Clock::kReal;
+    return sim::Failure(LoadError{
+        ExitCode::kUnavailable,
+        fmt::format("a run on Kafka needs virtual time, but Assize {}\nWith --real-time, `run` and "
+                    "`confirm` work without it, but the seed does not determine the run",
+                    *obstacle)});
 }
 
 sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& common) {
@@ -70,8 +70,7 @@ sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const
     if (const auto obstacle = plan.clients ? supervisor::find_obstacle() : std::nullopt)
         return sim::Failure(LoadError{
             ExitCode::kUnavailable, "the Java clients need virtual time, but Assize " + *obstacle});
-    const supervisor::Clock clock = choose_clock(real_time);
-    real_time = clock == supervisor::Clock::kReal;
+    const supervisor::Clock clock = TRY(choose_clock(real_time));
     if (const auto rejections = real::rejections_of_real_parts(plan, path, clock);
         !rejections.empty())
         return sim::Failure(bad_input(to_string(rejections)));

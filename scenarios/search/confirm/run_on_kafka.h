@@ -19,9 +19,9 @@ sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Pla
                                                       const CommonOptions& common,
                                                       bool is_for_clients = false);
 
-/// Returns the clock for runs on real Kafka. If the machine does not allow virtual time, prints the
-/// reason and returns Clock::kReal.
-supervisor::Clock choose_clock(bool real_time);
+/// Returns the clock for runs on real Kafka.
+/// Fails: `real_time` is false, and the machine does not allow virtual time.
+sim::Result<supervisor::Clock, LoadError> choose_clock(bool real_time);
 
 /// Calls real::choose_jvms(), and prints its progress and its note.
 sim::Result<void, LoadError> prepare_jvms(Plan& plan, const CommonOptions& common);

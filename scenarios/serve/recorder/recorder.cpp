@@ -8,6 +8,7 @@
 #include "model/wire/messages/list_offsets.h"
 #include "model/wire/messages/metadata.h"
 #include "scenarios/run/target/external_clients.h"
+#include "scenarios/serve/recorder/admin_requests.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {
@@ -85,6 +86,10 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);
     on_end_txn(exchange, sent);
+    exchange.admin_begin = setup_.admin_requests.size();
+    for (checkers::AdminRequest& each : admin_requests_in(sent, topics_))
+        setup_.admin_requests.emplace_back(std::move(each)).began = simulation_.now();
+    exchange.admin_end = setup_.admin_requests.size();
 
     const auto request = sent.as<wire::ProduceRequest>();
     if (!request || request->acks < -1 || request->acks > 1) return exchange;
@@ -234,6 +239,9 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
             activity_.on_response(exchange.note, real::response_error(*error), simulation_.now());
     }
     on_lookup(exchange, received);
+    if (exchange.admin_begin < exchange.admin_end)
+        end_admin_requests(exchange,
+                           !is_error(received.first_error().value_or(wire::ErrorCode::kNone)));
 
     if (exchange.consumer) {
         const auto response = received.as<wire::FetchResponse>();
@@ -297,7 +305,15 @@ void Recorder::on_produced(const Exchange& exchange, const real::ResponseFrame& 
     }
 }
 
+void Recorder::end_admin_requests(const Exchange& exchange, bool has_succeeded) {
+    for (std::size_t i = exchange.admin_begin; i < exchange.admin_end; ++i) {
+        setup_.admin_requests[i].ended = simulation_.now();
+        setup_.admin_requests[i].has_succeeded = has_succeeded;
+    }
+}
+
 void Recorder::on_lost(const Exchange& exchange) {
+    end_admin_requests(exchange, false);
     on_produced(exchange, {});
 }
 

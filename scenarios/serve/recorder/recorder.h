@@ -46,6 +46,8 @@ struct Exchange {
     /// Set for an EndTxn request, together with `ending`.
     ObservedTransactions* transactions = nullptr;
     ObservedTransactions::Ending ending = {};
+    /// The request has added this range to RunConfig::admin_requests.
+    std::size_t admin_begin = 0, admin_end = 0;
 };
 
 /// Turns the frames of real clients into the events that the checkers read: sends, deliveries and
@@ -106,6 +108,7 @@ private:
                                   const model::wire::ProduceRequest& request,
                                   const model::wire::RecordBatchView& batch);
     void on_produced(const Exchange& exchange, const real::ResponseFrame& frame);
+    void end_admin_requests(const Exchange& exchange, bool has_succeeded);
     void on_fetch(Exchange& exchange, const real::RequestFrame& frame);
     void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
                      std::optional<model::Offset> base);

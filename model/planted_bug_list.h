@@ -121,6 +121,13 @@ enum class PlantedBug : std::uint8_t {
     kSessionExpiresLate,
     /// A coordinator ignores transaction.timeout.ms: only a producer ends a transaction.
     kTransactionNeverTimesOut,
+    /// A leader appends the batches of an idempotent producer whatever their sequence numbers are.
+    /// A retry repeats its records, or follows later ones.
+    kSequencesIgnored,
+    /// A broker writes each commit marker for the partition 1 of a user's topic as an abort marker.
+    kCommitMarkerAborts,
+    /// A coordinator returns each committed offset plus one, so a group skips a record.
+    kFetchedOffsetTooHigh,
     /// A node keeps the bound of a client whose last quota was removed (KAFKA-9658).
     kRemovedQuotaStays,
     /// A broker does not limit a fetch to the bytes that the client's quota allows in all windows.

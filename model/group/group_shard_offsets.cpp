@@ -194,6 +194,10 @@ wire::OffsetFetchResponse::Group GroupShard::fetch(const wire::OffsetFetchReques
                                require_stable == RequireStable::kYes);
         response.topics.back().partitions.push_back(
             fetched<Topic::Partition>(partition.partition, value));
+        if (value && config_.bug == PlantedBug::kFetchedOffsetTooHigh) {
+            response.topics.back().partitions.back().committed_offset =
+                wrapping_sum(value->offset, 1);
+        }
     };
     if (!request.topics) {
         for (const auto& [partition, versions] : offsets) {

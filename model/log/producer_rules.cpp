@@ -116,12 +116,13 @@ Check check_producer(const wire::RecordBatchView& batch, const ProducerContext& 
         if (context.config.bug == PlantedBug::kNoEpochCheckOnAppend) return std::nullopt;
         return sim::Failure(ErrorCode::kInvalidProducerEpoch);
     }
-    const bool is_client = context.origin == AppendOrigin::kClient;
-    if (is_client) {
+    const bool checks_sequence = context.origin == AppendOrigin::kClient &&
+                                 context.config.bug != PlantedBug::kSequencesIgnored;
+    if (checks_sequence) {
         if (const BatchMetadata* original = find_original(batch, context)) return *original;
     }
     if (missing_verification(batch, context)) return sim::Failure(ErrorCode::kInvalidTxnState);
-    if (is_client && !is_next(*batch.base_sequence(), epoch, context)) {
+    if (checks_sequence && !is_next(*batch.base_sequence(), epoch, context)) {
         return sim::Failure(ErrorCode::kOutOfOrderSequenceNumber);
     }
     if (known && known->txn_first_offset && !batch.is_transactional()) {

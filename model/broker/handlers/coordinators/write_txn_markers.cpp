@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "model/metadata/topic_name.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/bytes.h"
 #include "model/wire/control_batch.h"
 #include "model/wire/error_code.h"
@@ -66,14 +67,19 @@ wire::WriteTxnMarkersResponse on_write_txn_markers(sim::Fiber& fiber, BrokerServ
     for (std::size_t i = 0; i < request.markers.size(); ++i) {
         const wire::EndTransactionMarker marker = to_control(request.markers[i]);
         const std::int8_t version = request.markers[i].transaction_version;
-        const wire::Bytes batch(wire::end_transaction_batch({.timestamp_ms = now_ms}, marker));
+        const auto batch_for = [&](std::int32_t partition) {
+            wire::EndTransactionMarker own = marker;
+            if (broker.config.bug == PlantedBug::kCommitMarkerAborts && partition == 1)
+                own.result = wire::TransactionResult::kAbort;
+            return wire::Bytes(wire::end_transaction_batch({.timestamp_ms = now_ms}, own));
+        };
         for (auto& topic : response.markers[i].topics) {
             for (MarkedPartition& partition : topic.partitions) {
                 if (!broker.replicas.find(topic.name, partition.partition_index)) continue;
                 if (topic.name != metadata::kOffsetsTopic) {
                     appends.push_back({.topic = topic.name,
                                        .partition = partition.partition_index,
-                                       .records = batch,
+                                       .records = batch_for(partition.partition_index),
                                        .terms = {.transaction_version = version}});
                     responses.push_back(&partition);
                     continue;

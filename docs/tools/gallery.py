@@ -21,6 +21,8 @@ EFFECTS = {"lost": "Lost records", "skipped": "Skipped records", "failed_sends":
            "reordered": "Reordered records", "write_outage_ms": "Write outage",
            "read_outage_ms": "Read outage", "lag_ms": "Lag of readers",
            "stopped_clients": "Stopped clients", "stuck": "Stuck clients or partitions"}
+# The scenarios whose effect no fix removes. All others fail, and pass with each of their fixes.
+PASSING = {"crash_between_commits"}
 
 
 @dataclass(frozen=True)
@@ -74,10 +76,10 @@ def result_of(fix: dict, main: str) -> str:
 
 
 def fixes_in(verdict: dict, effect: str) -> list[dict]:
-    """Returns the tested fixes that at least halve the effect. A fix can be several changes."""
+    """Returns the fixes that pass and at least halve the effect. A fix can be several changes."""
     fixes: dict[tuple, dict] = {}
     for each in verdict["advice"]:
-        if each["tested"] and each["after"].get(effect, 0) * 2 <= each["before"][effect]:
+        if each.get("passes") and each["after"].get(effect, 0) * 2 <= each["before"][effect]:
             fix = fixes.setdefault(tuple(each["set"]), {**each, "costs": {}})
             fix["costs"][each["cost"]] = None
     return list(fixes.values())
@@ -100,6 +102,14 @@ def entry(verdict: dict, effect: str) -> str:
             f"\n```text\n./assize run {name}\n./assize run {name} {fixed}\n```\n")
 
 
+def run(program: Path, folder: str, exit_code: int, *arguments: str) -> dict:
+    """Returns the verdict of a run, which must have this exit code."""
+    done = subprocess.run([program, "run", *arguments, "--json"], cwd=folder, check=False,
+                          capture_output=True, encoding="utf-8")
+    assert done.returncode == exit_code, f"{arguments}: exit code {done.returncode} {done.stderr}"
+    return json.loads(done.stdout)
+
+
 def generate(program: Path) -> tuple[str, dict[str, str]]:
     """Returns the generated part of the page, and each picture by the name of its file."""
     text, pictures = "", {}
@@ -107,9 +117,10 @@ def generate(program: Path) -> tuple[str, dict[str, str]]:
         text += f"\n## {section.title}\n" + paragraph(section.introduction)
         for name, effect in section.scenarios.items():
             with tempfile.TemporaryDirectory() as folder:
-                done = subprocess.run([program, "run", name, "--json"], cwd=folder, check=False,
-                                      capture_output=True, encoding="utf-8")
-                assert done.returncode in (0, 1), done.stderr  # A bug of Kafka fails its run.
+                verdict = run(program, folder, 0 if name in PASSING else 1, name)
                 pictures[f"{name}.svg"] = Path(folder, "out/latest/timeline.svg").read_text("utf-8")
-            text += entry(json.loads(done.stdout), effect)
+                for fix in fixes_in(verdict, effect):
+                    run(program, folder, 0, name, "--max-rerun-events=0",
+                        *(f"--set={each}" for each in fix["set"]))
+            text += entry(verdict, effect)
     return text, pictures

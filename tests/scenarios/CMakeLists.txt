@@ -47,6 +47,7 @@ assize_unit(scenarios_test plans plan search)
 assize_unit(scenarios_test runs . ../bench/cluster_world_test.cpp)
 
 set(program $<TARGET_FILE:assize>)
+assize_script_test(effects SCRIPT ordinary/effects_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(explanations SCRIPT ordinary/explanations_test.py LABEL cli ARGUMENTS ${program}
                    SLOW "*.test_changes_are_combined_*"
                         "*.test_many_*")

@@ -54,7 +54,7 @@ class Wheel(unittest.TestCase):
         (WORK / "fonts.conf").write_text("<fontconfig/>")
         hostile = {"LD_DEBUG": "libs", "LD_LIBRARY_PATH": "/usr/lib/x86_64-linux-gnu",
                    "FONTCONFIG_FILE": str(WORK / "fonts.conf")}
-        log = run(self.program, "run", "acks_one_loses", **hostile).stderr
+        log = run(self.program, "run", "acks_one_loses", "--allow=lost", **hostile).stderr
         causes = "timeline", "out/latest", "--view", "causes", "-o"
         log += run(self.program, *causes, "a.svg", **hostile).stderr
         log += run(self.program, *causes[:2], "-o", "a.png", "-o", "a.pdf", **hostile).stderr

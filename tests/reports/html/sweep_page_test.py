@@ -19,7 +19,7 @@ class SweepPage(unittest.TestCase):
     def test_has_plots_with_a_line_for_each_other_value_and_shows_values_as_text(self):
         with tempfile.TemporaryDirectory() as out, open_browser() as browser:
             subprocess.run([PROGRAM, "sweep", "acks_one_loses", "--out", out, "--quiet",
-                            "--set", "expect={}",
+                            "--allow", "lost",
                             "--vary", "title=" + ",".join(TITLES),
                             "--vary", "producer.0.config.acks=1,all"], check=True)
             browser.get(f"file://{out}/sweep-acks_one_loses/sweep.html")

@@ -136,7 +136,7 @@ class Runs(WithProgram):
             self.assertTrue(verdict["reproduce"].endswith(f" --allow {BUG},{LIMIT}"))
             self.assertEqual(caveats_in(verdict), {BUG})
 
-    def test_what_fails_the_rule_for_a_bug_is_a_limit_and_passes(self):
+    def test_what_fails_the_rule_for_a_bug_is_a_limit_that_only_its_effects_fail(self):
         for caveat in ("auto-commit-skips-unvalidated-position", "compacted-log-keeps-one-batch",
                        "compacted-producer-truncated", "cooperative-revocation-skips-commit",
                        "deleted-epochs-hide-divergence", "leadership-returns-in-flight",
@@ -144,15 +144,16 @@ class Runs(WithProgram):
                        "split-batch-overtaken"):
             with self.subTest(caveat):
                 self.write_example(caveat, "limit.toml")
-                self.assertIn(f"do not cover this case ({caveat})",
-                              " ".join(self.assize("run limit.toml", HELD).split()))
+                page = self.assize("run limit.toml --allow lost,skipped,torn,wrong,stuck", HELD)
+                self.assertIn(f"do not cover this case ({caveat})", " ".join(page.split()))
 
-    def test_a_limit_passes_unless_it_is_denied(self):
+    def test_a_limit_with_an_allowed_effect_passes_unless_it_is_denied(self):
         self.write_example(LIMIT, "limit.toml")
-        self.assertIn(f"cover this case ({LIMIT})", self.assize("run limit.toml", HELD))
-        self.assertIn(f"--deny {LIMIT}", self.assize("shrink out/latest", NOTHING_RAN))
-        page = self.assize(f"run limit.toml --deny {LIMIT}", VIOLATED)
-        self.assertIn(f"because --deny names {LIMIT}", page)
+        self.assertIn(f"cover this case ({LIMIT})", self.assize("run limit.toml", VIOLATED))
+        self.assize(f"run limit.toml --allow {LIMIT}", HELD)
+        self.assize("run limit.toml --allow lost,skipped", HELD)
+        page = self.assize(f"run limit.toml --allow lost,skipped --deny {LIMIT}", VIOLATED)
+        self.assertIn(f"because {LIMIT} is denied", page)
         self.assize(page.rpartition("Reproduce:  ")[2], VIOLATED)
 
     def test_an_expected_caveat_is_allowed_and_must_occur(self):

@@ -135,7 +135,7 @@ class CommandLine(unittest.TestCase):
 
     def test_help_and_version_are_answers(self):
         for arguments, words in ((["--help"], "doctor"), (["hunt", "--help"], "--out"),
-                                 (["--version"], "assize 1.")):
+                                 (["--version"], "assize 2.")):
             answer = assize(*arguments)
             self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
             self.assertIn(words, answer.stdout)
@@ -226,8 +226,8 @@ class List(unittest.TestCase):
         scenarios = {each["name"]: each for each in self.listed("scenarios")}
         self.assertIn("crash", scenarios["leader_crash"]["title"])
         self.assertTrue(Path(scenarios["leader_crash"]["path"]).is_file())
-        self.assertEqual(scenarios["acks_one_loses"]["expect_violated"],
-                         ["durability.acked-survives"])
+        self.assertEqual(scenarios["auto_commit_skips"]["expect_violated"],
+                         ["delivery.at-least-once"])
 
     def test_the_guarantees_are_those_of_the_contract(self):
         properties = {each["name"] for each in self.listed("properties")}

@@ -68,18 +68,17 @@ class InventedErrors(unittest.TestCase):
                 self.assertLessEqual(caveats(verdict), {"invented-answer"})
 
     def test_an_answer_that_contradicts_the_broker_explains_its_harm(self):
-        for api, name, keys, harm in (
-                ("Produce", "MESSAGE_TOO_LARGE", 'side = "response"', "delivery.at-most-once"),
+        for api, name, keys, harm, exit_code in (
+                ("Produce", "MESSAGE_TOO_LARGE", 'side = "response"', "delivery.at-most-once", 0),
                 ("Produce", "DUPLICATE_SEQUENCE_NUMBER", 'topic = "orders"',
-                 "delivery.at-least-once"),
-                ("Fetch", "OFFSET_OUT_OF_RANGE", 'topic = "orders"', "delivery.exactly-once"),
-                ("EndTxn", "PRODUCER_FENCED", 'side = "response"', "atomicity.transaction"),
+                 "delivery.at-least-once", 1),
+                ("Fetch", "OFFSET_OUT_OF_RANGE", 'topic = "orders"', "delivery.exactly-once", 0),
+                ("EndTxn", "PRODUCER_FENCED", 'side = "response"', "atomicity.transaction", 1),
                 ("Fetch", "FENCED_LEADER_EPOCH", 'from = "brokers"',
-                 "liveness.cluster-recovers")):
+                 "liveness.cluster-recovers", 1)):
             with self.subTest(api=api, error=name):
-                # The results of a pipeline that is stuck stay undecided.
                 verdict = self.verdict(error(api, name, f"{keys}, count = 3"), at="600ms",
-                                       exit_code=2 if harm.startswith("liveness") else 0)
+                                       exit_code=exit_code)
                 found = next(each for each in verdict["properties"] if each["name"] == harm)
                 self.assertEqual((found["status"], found["caveats"]),
                                  ("violated", ["invented-answer"]))

@@ -21,7 +21,7 @@ LIVELOCK = [f"--set=cluster.{each}" for each in (
     "link.latency=0s", "link.bandwidth=1000GB/s", "cpu.per_request=0s", "cpu.per_kib=0s",
     "config.replica.fetch.wait.max.ms=0")]
 
-HELD, UNDECIDED, USAGE, BAD_INPUT, INTERRUPTED = 0, 2, 64, 65, 130
+HELD, UNDECIDED, NOTHING_RAN, USAGE, BAD_INPUT, INTERRUPTED = 0, 2, 4, 64, 65, 130
 PATIENCE = 120  # Seconds.
 
 
@@ -75,7 +75,7 @@ class Limits(unittest.TestCase):
             answer = assize("serve", "--port", "0", "--out", self.out, "--json",
                             "--max-wall", "300ms", *command)
             self.assert_stopped_at("--max-wall 300ms", answer)
-            self.assertEqual(assize("replay", self.out / "latest").returncode, HELD)
+            self.assertEqual(assize("replay", self.out / "latest").returncode, NOTHING_RAN)
 
     def test_a_limit_is_more_than_nothing(self):
         for option in ("--max-events", "--max-memory", "--max-wall"):

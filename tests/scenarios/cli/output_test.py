@@ -18,7 +18,8 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 
-HELD, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 64, 65, 74  # As in scenarios/run/exit_code.h.
+# As in scenarios/run/exit_code.h.
+HELD, VIOLATED, USAGE, BAD_INPUT, CANNOT_WRITE = 0, 1, 64, 65, 74
 CONTROLS = r"[\x00-\x08\x0b-\x1f\x7f-\x9f]"
 
 
@@ -83,7 +84,7 @@ class FullDisk(Commands):
         self.assertIn("not saved", verdict["notes"][0])
 
     def test_each_other_command_prints_its_result(self):
-        self.assize("run", "acks_one_loses")
+        self.assize("run", "acks_one_loses", code=VIOLATED)
         (self.folder / "server.properties").write_text(
             "process.roles=broker,controller\nnode.id=1\n"
             "controller.quorum.voters=1@localhost:9093\n")
@@ -129,7 +130,7 @@ class Hints(Commands):
 
     def test_the_command_for_an_event_can_be_pasted_into_a_shell(self):
         for out in "out", "it's a folder with a name that is too long for the line of the heading":
-            text = self.assize("run", "acks_one_loses", "--out", out, "-v")
+            text = self.assize("run", "acks_one_loses", "--out", out, "-v", code=VIOLATED)
             command, first = re.search(r"Step 1: +(assize log .* --event (\d+))\n", text).groups()
             shown = subprocess.run(command, shell=True, cwd=self.folder, capture_output=True,
                                    text=True, env=os.environ | {"PATH": str(PROGRAM.parent)})

@@ -234,7 +234,7 @@ class Run(Runs):
 
     def test_a_loss_leads_the_page_whether_or_not_it_was_promised_not_to_happen(self):
         answer = self.run_it(text=LOSES)
-        self.assertEqual((answer.returncode, answer.stderr), (HELD, ""), answer.stdout)
+        self.assertEqual((answer.returncode, answer.stderr), (VIOLATED, ""), answer.stdout)
         self.assertRegex(answer.stdout, r"\ADATA LOST: \d+ of \d+ acknowledged records")
         self.assertIn("Kafka allows this: with acks=1", answer.stdout)
         self.assertIn("What happened", answer.stdout)

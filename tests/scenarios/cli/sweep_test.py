@@ -70,11 +70,11 @@ class Sweep(unittest.TestCase):
         self.assertEqual([run["values"] for run in one["runs"]],
                          [['["1ms","2ms"]'], ["5ms"], ['"6ms"']])
 
-    def test_lost_records_are_counted_and_fail_only_a_strict_sweep_without_a_promise(self):
-        options = ["--vary", "producer.0.config.acks=1,all", "--set", "expect={}"]
-        self.assertRegex(self.sweep(*options, scenario="acks_one_loses").stdout,
+    def test_lost_records_are_counted_and_fail_the_sweep_unless_they_are_allowed(self):
+        options = ["--vary", "producer.0.config.acks=1,all"]
+        self.assertRegex(self.sweep(*options, "--allow=lost", scenario="acks_one_loses").stdout,
                          r"^DATA LOST: 1 of 2 (?s:.*) (\d+) +lost \1\n.* 0 +passed\n")
-        answer = self.sweep(*options, "--strict", scenario="acks_one_loses", code=VIOLATED)
+        answer = self.sweep(*options, scenario="acks_one_loses", code=VIOLATED)
         one, every = self.written("acks_one_loses")["runs"]
         self.assertEqual((one["result"], every["result"], every["lost"]), ("violated", "held", 0))
         self.assertGreater(one["lost"], 0)

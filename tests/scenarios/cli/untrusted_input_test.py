@@ -185,7 +185,7 @@ class Folders(HostileFolder):
         self.assert_refused("hunt in/s.toml --runs 1 --corpus in/corpus", "a.toml .*--allow-files")
 
     def test_a_link_in_a_corpus_does_not_redirect_a_new_entry(self):
-        self.assize("run acks_one_loses")
+        self.assize("run acks_one_loses", 1)
         add = "corpus add out/latest --strict --corpus in/corpus"
         self.assize(add)
         entry = next(self.folder.glob("in/corpus/*/*.toml"))

@@ -32,6 +32,9 @@ const std::string kFolder = source_path("scenarios/library");
 /// Expects a violation that does not happen: each run must fail.
 constexpr std::string_view kCanary = "canary";
 
+/// The README's example, which loses records and does not expect that.
+constexpr std::string_view kExample = "acks_one_loses";
+
 /// Needs 33 000 transactions: by default it runs only with its own seed.
 constexpr std::string_view kLongest = "epoch_exhaustion";
 
@@ -80,8 +83,8 @@ std::string wrong_with(const RunResult& result, checkers::Result expected) {
 }
 
 void expect_results(const Scenario& scenario, const std::vector<std::uint64_t>& seeds) {
-    const auto expected =
-        scenario.name == kCanary ? checkers::Result::kViolated : checkers::Result::kHeld;
+    const bool fails = scenario.name == kCanary || scenario.name == kExample;
+    const auto expected = fails ? checkers::Result::kViolated : checkers::Result::kHeld;
     const bool expects_nothing = scenario.expect.empty() && scenario.expected_caveats.empty();
     std::vector<std::string> failures;
     for (const std::uint64_t seed : seeds) {

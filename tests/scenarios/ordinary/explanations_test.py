@@ -256,7 +256,7 @@ class Causes(ExplanationTest):
             '{ at = "2s", for = "1s", wipe = "coordinator(g)" }, '
             '{ at = "3s", for = "1s", crash = "consumer-1" }', NO_RERUNS,
             "--set=cluster.config.offsets.topic.replication.factor=1")
-        self.assertRegex(said, "^STUCK: the cluster did not recover.* The exit code is 2")
+        self.assertRegex(said, "^STUCK: the cluster did not recover.* The exit code is 1")
 
     def test_an_election_that_no_quorum_has_committed_is_no_cause(self):
         self.assertNotIn("was elected", self.explain("quorum_stays_down", NO_RERUNS))

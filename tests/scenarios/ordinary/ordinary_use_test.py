@@ -61,7 +61,7 @@ class Headlines(OrdinaryTest):
         return " ".join(said.split())
 
     def test_a_running_group_that_misses_the_start_of_a_new_topic_has_skipped_records(self):
-        said = self.output(VIOLATED, "topic_made_again", "--strict")
+        said = self.output(VIOLATED, "topic_made_again")
         self.assertRegex(said, "^SKIPPED: 27 of ")
         self.assertIn("58 records were written before it started", said)
         self.assertNotIn("exactly once", said)
@@ -80,18 +80,18 @@ class Headlines(OrdinaryTest):
         self.assertRegex(said, r"^NO DATA LOST, BUT .*group g was still \d+ of 427 records behind")
 
     def test_a_stall_with_a_known_cause_is_decided(self):
-        self.assertRegex(self.output(HELD, "poison"), "^STUCK: consumer-1 is in a restart loop")
+        self.assertRegex(self.output(VIOLATED, "poison"), "^STUCK: consumer-1 is in a restart loop")
 
     def test_a_restart_loop_is_named_instead_of_its_symptoms(self):
-        self.assertRegex(self.output(HELD, "probe"), "^STUCK: broker-3 is in a restart loop")
+        self.assertRegex(self.output(VIOLATED, "probe"), "^STUCK: broker-3 is in a restart loop")
 
     def test_the_first_line_says_whether_the_run_passes(self):
-        for code, options, words in (HELD, [], "passes"), (VIOLATED, ["--strict"], "fails"):
+        for code, options, words in (HELD, ["--allow=skipped"], "passes"), (VIOLATED, [], "fails"):
             said = self.assize(code, "run", INPUTS / "topic_made_again.toml", *options).stdout
             self.assertRegex(said, rf"\ASKIPPED: .*\(the run {words}\)\n")
 
     def test_a_deleted_backlog_is_no_plain_pass(self):
-        said = self.output(VIOLATED, "slow_group", "--strict",
+        said = self.output(VIOLATED, "slow_group",
                            '--set=fault=[{ at = "10s", delete_topic = "t" }]')
         self.assertRegex(said, "^SKIPPED: .* An operator deleted them before group g read them")
 
@@ -141,7 +141,7 @@ class Headlines(OrdinaryTest):
             expect.limits.read_outage = "12s" """)
 
     def test_a_large_record_meets_the_limits_of_kafka(self):
-        self.assertRegex(self.output(HELD, "large_record"), "^REJECTED: .*max.request.size")
+        self.assertRegex(self.output(VIOLATED, "large_record"), "^REJECTED: .*max.request.size")
 
 
 class Placement(OrdinaryTest):
@@ -178,7 +178,7 @@ class Losses(OrdinaryTest):
         self.assertIn("min.insync.replicas=2", durability(verdict)["summary"])
 
     def test_a_single_node_that_loses_its_disk_loses_all_records(self):
-        verdict = self.verdict(HELD, """
+        verdict = self.verdict(VIOLATED, """
             cluster = { brokers = 1, roles = "combined" }
             topic = [{ name = "t", replication_factor = 1 }]
             producer = [{ topic = "t", every = "100ms", records = 20 }]
@@ -201,12 +201,12 @@ class Causes(OrdinaryTest):
         self.assertIn("had no leader", account["client_errors"][0]["cause"])
 
     def test_an_election_after_the_only_disk_was_wiped_is_not_blamed(self):
-        verdict = self.verdict(HELD, INPUTS / "forced_election.toml")
+        verdict = self.verdict(VIOLATED, INPUTS / "forced_election.toml")
         self.assertEqual(durability(verdict)["caveats"], ["all-replicas-lose-data"])
 
     def test_the_same_election_is_blamed_if_the_disk_still_has_the_records(self):
         text = (INPUTS / "forced_election.toml").read_text().replace("wipe", "crash")
-        self.assertEqual(durability(self.verdict(HELD, text))["caveats"],
+        self.assertEqual(durability(self.verdict(VIOLATED, text))["caveats"],
                          ["unclean-leader-election"])
 
 
@@ -225,8 +225,8 @@ class NewPartitions(OrdinaryTest):
         topic = [{ name = "t", partitions = 2, replication_factor = 1 }]
         """
 
-    def catching_up(self, scenario: str) -> dict:
-        return next(each for each in self.verdict(HELD, self.START + scenario)["properties"]
+    def catching_up(self, scenario: str, exit_code: int = HELD) -> dict:
+        return next(each for each in self.verdict(exit_code, self.START + scenario)["properties"]
                     if each["name"] == "liveness.consumers-catch-up")
 
     def test_the_run_continues_until_a_group_has_refreshed_its_metadata(self):
@@ -253,7 +253,8 @@ class NewPartitions(OrdinaryTest):
                 producer = [{{ topic = "t", rate = 5, keys = 20 }}]
                 consumer = [{{ topics = ["t"], group = "g", commit = "{commit}" }}]
                 fault = [{{ at = "2s", pause = "consumer-1", for = "5s" }},
-                         {{ at = "3s", delete_topic = "t" }}]""")
+                         {{ at = "3s", delete_topic = "t" }}]
+                expect.allow = ["skipped"]""", VIOLATED if status == "violated" else HELD)
             self.assertEqual(result["status"], status)
             self.assertEqual("commit-retried-for-deleted-topic" in str(result), commit == "auto")
 

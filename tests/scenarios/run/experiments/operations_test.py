@@ -59,7 +59,8 @@ class Operations(unittest.TestCase):
         self.assertEqual({path.stem for path in FOLDER.iterdir()}, set(INCIDENTS))
         for name, (start, cause, advice) in INCIDENTS.items():
             with self.subTest(name):
-                explanation, _, prevention = self.report(name).partition("How to prevent it")
+                report = self.report(name, exit_code=0 if start == OUTAGE else 1)
+                explanation, _, prevention = report.partition("How to prevent it")
                 self.assertRegex(explanation, "^" + start)
                 self.assertIn(cause, explanation)
                 self.assertIn(advice, prevention)
@@ -78,7 +79,7 @@ class Operations(unittest.TestCase):
         localhost = 'cluster.nodes.broker-1.config.advertised.listeners=PLAINTEXT://localhost:9092'
         for servers in 0, 1:
             report = self.report("advertised_pod_address", localhost,
-                                 f"cluster.zookeepers={servers}")
+                                 f"cluster.zookeepers={servers}", exit_code=1)
             self.assertRegex(report, "^STUCK: producer-1 cannot connect .* localhost:9092")
 
     def test_a_slow_consumer_with_default_timeouts_has_its_cause(self):
@@ -111,13 +112,14 @@ class Operations(unittest.TestCase):
         for way in ('to = "earliest"', "shift_by = -999", 'by_duration = "1h"', "offset = 7",
                     'to = "latest"', "offset = 999", 'by_duration = "0s"'):
             self.report("offsets_reset_to_latest",
-                        f'fault.1.reset_offsets={{ group = "billing", {way} }}')
+                        f'fault.1.reset_offsets={{ group = "billing", {way} }}',
+                        'expect.allow=["skipped"]')
             offsets[way] = self.events("offset_reset")[0]["to"]
         self.assertEqual(list(offsets.values()), [0, 0, 0, 7] + [offsets['to = "latest"']] * 3)
 
     def test_a_dead_letter_is_written_once_after_the_retries(self):
         self.report("poison_crash_loop", "fault.0.poison.policy=dead_letter",
-                    "fault.0.poison.retries=2", "expect={}")
+                    "fault.0.poison.retries=2")
         self.assertEqual([each["reaction"] for each in self.events("processing_failed")],
                          ["retry", "retry", "dead_letter"])
         topics = [each["topic"] for each in self.events("send_invoked")]
@@ -130,7 +132,7 @@ class Operations(unittest.TestCase):
         for commit in "after", "before", "auto":
             for faults in f"fault=[{poison}]", f"fault=[{poison}, {restart}]":
                 report = self.report("poison_crash_loop", faults, f"consumer.0.commit={commit}",
-                                     "expect={}")
+                                     exit_code=1)
                 self.assertRegex(report, "^SKIPPED.*[Tt]he application (could not|moved past)")
                 self.assertEqual(report.count("to a dead-letter topic"), 1, report)
                 self.assertEqual(report.count("Cost:"), 1, report)  # No setting would help.

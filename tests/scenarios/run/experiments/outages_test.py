@@ -208,18 +208,20 @@ class Outages(unittest.TestCase):
         self.assertRegex(page, r"writes stopped for at least \d+ s \(.*?\) t(-0)? was deleted")
 
     def test_a_cluster_whose_controller_zookeeper_has_lost_is_stuck(self):
-        page, _ = run(WRITER + faults(5, 'at = "1s", wipe = "zookeepers", for = "1s"'), ZOOKEEPER)
+        page, _ = run(WRITER + faults(5, 'at = "1s", wipe = "zookeepers", for = "1s"'), ZOOKEEPER,
+                      exit_code=1)
         self.assertRegex(page, "^STUCK: .* ZooKeeper has lost /controller.*zookeeper-data-lost")
 
     def test_records_that_no_replica_has_are_lost_even_without_a_leader(self):
-        page, verdict = run(WRITER + faults(5, 'at = "1s", wipe = "brokers", for = "1s"'))
+        page, verdict = run(WRITER + faults(5, 'at = "1s", wipe = "brokers", for = "1s"'),
+                            exit_code=1)
         self.assertRegex(page, r"^DATA LOST: (\d+) of \1 acknowledged records")
         self.assertNotIn("could not be checked", page)
         self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
 
     def test_no_more_copies_are_advised_for_a_record_that_was_never_written(self):
         error = 'api = "Produce", fate = "error", error = "DUPLICATE_SEQUENCE_NUMBER", count = 1'
-        _, verdict = run(WRITER + faults(5, 'at = "1s", message = { %s }' % error))
+        _, verdict = run(WRITER + faults(5, 'at = "1s", message = { %s }' % error), exit_code=1)
         self.assertEqual((verdict["account"]["lost"], verdict["advice"]), (1, []))
 
     def test_a_refused_commit_had_no_effect_although_the_next_one_wrote_its_offset(self):
@@ -256,7 +258,7 @@ security.certificate = [{ of = "app", lifetime = "6s" }]
 "advertised.listeners" = "PLAINTEXT://%s:9092"
 """
         one_replica = ["topic.0.assignment=[[1]]"]
-        _, verdict = run(scenario % "localhost", one_replica)
+        _, verdict = run(scenario % "localhost", one_replica, exit_code=1)
         cause = "broker-1, which advertises the unreachable address localhost:9092"
         self.assertIn(cause, verdict["account"]["longest_write_outage"]["cause"])
         sends = next(each for each in verdict["properties"] if each["name"] == "liveness.sends-end")
@@ -291,7 +293,8 @@ security.certificate = [{ of = "app", lifetime = "6s" }]
         raised = 'at = "1s", alter_topic = { topic = "t", config = { "min.insync.replicas" = 2 } }'
         loss = ['at = "3s", cut = { from = ["broker-1"], to = ["broker-2", "broker-3"] }',
                 'at = "4s", crash = "broker-1", for = "15s"']
-        _, verdict = run(WRITER + faults(25, raised, *loss), ["producer.0.config.acks=1"])
+        _, verdict = run(WRITER + faults(25, raised, *loss), ["producer.0.config.acks=1"],
+                         exit_code=1)
         self.assertGreater(verdict["account"]["lost"], 0)
         self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
 

@@ -123,6 +123,23 @@ bool has_tried_to_send(const RunImpact& impact) {
            });
 }
 
+void require_declaration(Verdict& verdict) {
+    if (verdict.is_app_unchecked && !verdict.policy.allowed.contains(kUnchecked))
+        verdict.unknowns.emplace_back(
+            "[app] has no delivery, result or check, so the results of the application were not "
+            "checked. --allow unchecked accepts this");
+}
+
+/// Like require_records(), for a run in which a send may still be acknowledged.
+void require_records_so_far(Verdict& verdict) {
+    const RunImpact& impact = verdict.run_impact;
+    if (impact.acknowledged > 0) return;
+    verdict.has_acknowledged_nothing =
+        sim::find_by(impact.impacts, Impact::kRefused, &ImpactTotal::impact) != nullptr;
+    if (!verdict.policy.allowed.contains(kUnchecked))
+        verdict.unknowns.emplace_back("no record has been acknowledged so far");
+}
+
 /// Marks a complete run that has not tested what it describes, because it had no records to check.
 void require_records(const Requirements& required, Verdict& verdict) {
     const RunImpact& impact = verdict.run_impact;
@@ -396,10 +413,7 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     verdict.deliveries = std::move(outside.deliveries);
     verdict.results = std::move(outside.results);
     verdict.is_app_unchecked = outside.is_app_unchecked;
-    if (verdict.is_app_unchecked && !required.policy.allowed.contains(kUnchecked))
-        verdict.unknowns.emplace_back(
-            "[app] has no delivery, result or check, so the results of the application were not "
-            "checked. --allow unchecked accepts this");
+    require_declaration(verdict);
     verdict.clients = std::move(outside.clients);
     verdict.command_failure = std::move(outside.command_failure);
     count(verdict, decision, outside);
@@ -491,7 +505,12 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     verdict.policy = required.policy;
     verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
+    verdict.clients = std::move(outside.clients);
+    verdict.is_app_unchecked = outside.is_app_unchecked;
+    require_declaration(verdict);
+    verdict.run_impact.impacts = std::move(outside.impacts);
     count_so_far(verdict, decision, earlier);
+    if (verdict.clients) require_records_so_far(verdict);
     if (earlier) verdict.limits = earlier->limits;
     if (!earlier && !setup_.limits.empty())
         verdict.limits =
@@ -522,7 +541,7 @@ void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
             impact.repeated += each.is_first && !each.read_span ? 1 : 0;
     }
     count_by_verdict(impact, verdict);
-    impact.impacts = impacts_of(impact, verdict);
+    std::ranges::move(impacts_of(impact, verdict), std::back_inserter(impact.impacts));
     sort_worst_first(impact.impacts);
 }
 

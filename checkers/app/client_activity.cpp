@@ -76,6 +76,7 @@ std::optional<std::int32_t> ClientActivity::copy_of(std::string_view process) co
 
 void ClientActivity::on_step(std::int32_t copy, RequestApi api) {
     steps_[api] += 1;
+    programs_with_steps_.insert(copy);
     const auto [last, is_first] = last_step_.try_emplace(copy, api);
     if (!is_first) pairs_[{std::exchange(last->second, api), api}] += 1;
 }
@@ -119,6 +120,8 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
                                  sim::Instant now) {
     const RequestOrigin& origin = note.origin;
     written_.insert(batch.partition);
+    batches_ += 1;
+    rejected_batches_ += is_final_error(batch.error) ? 1 : 0;
     TransactionAccount* account = transactions_of(note);
     if (batch.error.name.empty()) {
         // Writes after an abort do not count as progress, because the application may be aborting
@@ -160,6 +163,8 @@ void ClientActivity::on_event(const sim::Event& event) {
             progress_.on_fault_ended(began->fault, now);
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         progress_.on_fault_ended(ended->fault, now);
+    } else if (const auto* counted = event.as<model::QuotaCharged>()) {
+        progress_.allow_delay(counted->throttle);
     } else if (event.as<sim::ProcessDied>()) {
         const auto copy = copy_of(trace_.name(event.emitter->process));
         if (!copy) return;
@@ -212,9 +217,13 @@ void ClientActivity::observe(const ObservedCluster& cluster, sim::Instant now) {
     for (const auto& [client, producer] : producers_) {
         if (producer.retry) all.push_back(*producer.retry);
     }
+    bool is_held = std::ranges::any_of(
+        cluster.groups, [&](const GroupStatus& each) { return reading_.is_held(each); });
     for (const auto& [id, account] : transactions_) {
         auto work = account.unfinished(id);
         if (!work) continue;
+        // Readers wait for the transaction of a dead producer until it times out.
+        is_held = is_held || (account.is_open() && progress_.has_left(work->origin));
         // An open transaction is not necessarily stuck while its application instance still
         // fetches. A stream processor that waits for input may commit only at its next checkpoint.
         const auto fetched = last_fetch_.find(work->origin.copy);
@@ -223,7 +232,8 @@ void ClientActivity::observe(const ObservedCluster& cluster, sim::Instant now) {
         all.push_back(std::move(*work));
     }
     using enum ClientProgress::Cluster;
-    progress_.observe(now, cluster.is_whole || serves_needs(cluster) ? kAvailable : kImpaired, all);
+    const bool is_available = cluster.is_whole || serves_needs(cluster);
+    progress_.observe(now, !is_available ? kImpaired : is_held ? kHolding : kAvailable, all);
 }
 
 // --- The verdict.
@@ -248,15 +258,28 @@ ClientsSummary ClientActivity::summary() const {
     return clients;
 }
 
-void ClientActivity::add_to(OutsideEvidence& outside, Guaranteed of_progress,
-                            sim::Duration transaction_timeout_max) const {
+void ClientActivity::add_clients(OutsideEvidence& outside, Findings progress) const {
     outside.clients = summary();
-    const Findings& progress = outside.findings.emplace_back(progress_.findings(of_progress));
     for (const Violation& each : progress.violations) {
         outside.impacts.push_back({Impact::kStuck, each.cases,
                                    std::max(each.cases, progress.exposure.at("clients")),
                                    "real clients", std::string(to_string(progress.property)), ""});
     }
+    outside.findings.push_back(std::move(progress));
+}
+
+void ClientActivity::add_so_far(OutsideEvidence& outside, Guaranteed of_progress, sim::Instant now,
+                                sim::Duration patience) const {
+    ClientProgress stopped = progress_;
+    stopped.stop(now, patience, ClientProgress::Command::kNone);
+    add_clients(outside, stopped.findings(of_progress));
+    if (rejected_batches_ > 0)
+        outside.impacts.push_back({Impact::kRefused, rejected_batches_, batches_, "batches"});
+}
+
+void ClientActivity::add_to(OutsideEvidence& outside, Guaranteed of_progress,
+                            sim::Duration transaction_timeout_max) const {
+    add_clients(outside, progress_.findings(of_progress));
     if (std::ranges::any_of(requests_,
                             [](const auto& each) { return each.first.name == "ShareFetch"; }))
         outside.unknowns.emplace_back(

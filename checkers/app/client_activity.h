@@ -63,6 +63,8 @@ public:
     const ClientProgress& progress() const { return progress_; }
 
     const std::set<std::string>& needed_topics() const { return needed_; }
+    /// Returns the RequestOrigin::copy of each client that has changed state or got records.
+    const std::set<std::int32_t>& programs_with_steps() const { return programs_with_steps_; }
     /// Returns the groups that a client has used.
     std::set<std::string> groups_of(const RequestOrigin& origin) const {
         return reading_.groups_of(origin);
@@ -70,6 +72,9 @@ public:
     /// Adds the summary of the clients, the findings of app.progress, and the related advice.
     void add_to(OutsideEvidence& outside, Guaranteed of_progress,
                 sim::Duration transaction_timeout_max) const;
+    /// Adds what would be known if the session stopped the clients now.
+    void add_so_far(OutsideEvidence& outside, Guaranteed of_progress, sim::Instant now,
+                    sim::Duration patience) const;
 
 private:
     struct Producer {
@@ -82,6 +87,7 @@ private:
     bool serves_needs(const ObservedCluster& status) const;
     TransactionAccount* transactions_of(const ActivityNote& note);
     ClientsSummary summary() const;
+    void add_clients(OutsideEvidence& outside, Findings progress) const;
 
     const sim::Trace& trace_;
     ClientProgress progress_;
@@ -97,6 +103,8 @@ private:
     bool needs_all_ = false;  // True if a client has asked for the metadata of all topics.
 
     std::int64_t request_count_ = 0;
+    std::int64_t batches_ = 0;
+    std::int64_t rejected_batches_ = 0;  // Those whose error a client does not retry.
     std::optional<sim::Instant> first_request_;
     std::optional<sim::Instant> last_request_;
     std::map<RequestApi, std::int64_t> requests_;
@@ -104,6 +112,7 @@ private:
     std::map<std::pair<RequestApi, RequestApi>, std::int64_t> pairs_;
     std::map<std::int32_t, RequestApi> last_step_;     // Keyed by application instance.
     std::map<std::int32_t, sim::Instant> last_fetch_;  // Keyed by application instance.
+    std::set<std::int32_t> programs_with_steps_;
     std::set<std::string> read_;
     std::set<std::string> written_;
 };

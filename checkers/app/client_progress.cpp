@@ -17,6 +17,12 @@ namespace {
 /// Work counts as stuck after it has been idle for the timeout (`patience`). Work that has been
 /// idle for a shorter time, but for at least `patience / kDoubtDivisor`, counts as doubtful.
 constexpr std::int64_t kDoubtDivisor = 4;
+/// After a longer wait for a coordinator, the clients have their whole timeout again. The usual
+/// group.initial.rebalance.delay.ms is shorter.
+constexpr sim::Duration kShortHold = sim::Duration::seconds(5);
+/// Clients that wait for longer than the default of group.max.session.timeout.ms, and make no
+/// progress, keep causing the wait themselves.
+constexpr sim::Duration kLongestHolds = sim::Duration::seconds(1800);
 
 std::string whole_seconds(sim::Duration duration) {
     return fmt::format("{} s", duration / sim::Duration::seconds(1));
@@ -48,11 +54,16 @@ void ClientProgress::on_copy_ended(std::int32_t copy) {
 
 void ClientProgress::on_progress(sim::Instant now, std::int32_t copy) {
     progress_.insert_or_assign(copy, now);
+    first_held_.reset();
 }
 
 void ClientProgress::observe(sim::Instant now, Cluster cluster,
                              const std::vector<UnfinishedWork>& all) {
-    if (cluster == Cluster::kImpaired || !faults_.empty()) {
+    if (cluster == Cluster::kHolding && !first_held_) first_held_ = now;
+    const bool is_held = cluster == Cluster::kHolding && now - *first_held_ < kLongestHolds;
+    held_since_ = is_held ? std::optional(held_since_.value_or(now)) : std::nullopt;
+    if (cluster == Cluster::kImpaired || !faults_.empty() ||
+        (is_held && now - *held_since_ > kShortHold)) {
         healthy_since_.reset();
     } else if (!healthy_since_) {
         healthy_since_ = now;
@@ -70,13 +81,18 @@ sim::Instant ClientProgress::progress_of(std::int32_t copy) const {
 }
 
 sim::Duration ClientProgress::healthy_for(sim::Instant now) const {
-    return healthy_since_ && faults_.empty() ? now - *healthy_since_ : sim::Duration::zero();
+    const bool is_healthy = healthy_since_ && faults_.empty() && !held_since_;
+    return is_healthy ? now - *healthy_since_ : sim::Duration::zero();
+}
+
+sim::Duration ClientProgress::own_part(sim::Duration idle, sim::Instant now) const {
+    return std::max(std::min(idle, healthy_for(now)) - delay_, sim::Duration::zero());
 }
 
 sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
     sim::Duration stalled = healthy_for(now);
     for (const auto& [copy, last] : progress_) stalled = std::min(stalled, now - last);
-    return stalled;
+    return own_part(stalled, now);
 }
 
 sim::Duration ClientProgress::idle_for(const Waiting& waiting, sim::Instant now) const {
@@ -94,7 +110,7 @@ sim::Duration ClientProgress::longest_wait(sim::Instant now) const {
         if (waiting.work.is_certain && still_runs(waiting.work, Command::kRuns))
             longest = std::max(longest, idle_for(waiting, now));
     }
-    return std::min(longest, healthy_for(now));
+    return own_part(longest, now);
 }
 
 bool ClientProgress::has(Work kind) const {
@@ -132,7 +148,7 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
         const UnfinishedWork& work = waiting.work;
         if (!still_runs(work, command)) continue;
         waiting.idle = idle_for(waiting, now);
-        waiting.idle_while_healthy = std::min(waiting.idle, healthy_for(now));
+        waiting.idle_while_healthy = own_part(waiting.idle, now);
         if (work.is_certain && waiting.idle_while_healthy >= patience) {
             stuck_.push_back(waiting);
         } else if (waiting.idle >= patience / kDoubtDivisor) {
@@ -167,10 +183,9 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
 }
 
 Findings ClientProgress::findings(Guaranteed guaranteed) const {
-    const Guarantee guarantee{
-        guaranteed, guaranteed == Guaranteed::kYes
-                        ? "[app] timeout limits the time without progress"
-                        : "the scenario has no table [app]; with --strict the exit code is 1"};
+    const Guarantee guarantee{guaranteed, guaranteed == Guaranteed::kYes
+                                              ? "[app] timeout limits the time without progress"
+                                              : "the scenario has no table [app] with a timeout"};
     Findings found{.property = Property::kAppProgress,
                    .was_tested = !progress_.empty(),
                    .exposure = {{"clients", std::ssize(clients_)}},

@@ -47,7 +47,7 @@ struct UnfinishedWork {
 
 /// Checks the guarantee app.progress: on a healthy cluster, the unfinished work of every running
 /// real client must advance. The cluster is healthy if it was available to the clients at the last
-/// call of observe(), and no fault that could hinder them is active.
+/// call of observe(), it made none of them wait, and no fault that could hinder them is active.
 /// Units: all times are virtual time.
 class ClientProgress {
 public:
@@ -55,6 +55,10 @@ public:
 
     void on_fault_began(std::int64_t fault) { faults_.insert(fault); }
     void on_fault_ended(std::int64_t fault, Moment now);
+    /// Separates two rebalances, so that an endless series of them is not taken for one long wait.
+    void on_group_changed() { held_since_.reset(); }
+    /// Excuses a time for which a broker may keep a response back, such as a throttle time.
+    void allow_delay(sim::Duration delay) { delay_ = std::max(delay_, delay); }
     bool has_seen_fault() const { return !faults_.empty() || last_fault_end_ != sim::EventId(0); }
 
     // --- The clients.
@@ -66,8 +70,13 @@ public:
     void on_copy_ended(std::int32_t copy);
     /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
+    /// Returns true if the client has closed this connection, or its process has ended.
+    bool has_left(const RequestOrigin& origin) const {
+        return !connections_.contains(origin.socket);
+    }
 
-    enum class Cluster : bool { kImpaired, kAvailable };
+    /// With kHolding, the brokers are available, but a coordinator makes clients wait.
+    enum class Cluster : std::uint8_t { kImpaired, kHolding, kAvailable };
     /// Updates the health of the cluster and the list of all unfinished work. Must be called
     /// periodically.
     void observe(sim::Instant now, Cluster cluster, const std::vector<UnfinishedWork>& all);
@@ -110,6 +119,8 @@ private:
     };
     sim::Instant progress_of(std::int32_t copy) const;
     sim::Duration healthy_for(sim::Instant now) const;
+    /// Returns the part of an idle time that the cluster is not responsible for.
+    sim::Duration own_part(sim::Duration idle, sim::Instant now) const;
     sim::Duration idle_for(const Waiting& waiting, sim::Instant now) const;
     bool still_runs(const UnfinishedWork& work, Command command) const;
     void describe(const Waiting& waiting, PropertyVerdict& verdict) const;
@@ -117,6 +128,9 @@ private:
     std::set<std::int64_t> faults_;  // The faults that are still active.
     sim::EventId last_fault_end_{0};
     std::optional<sim::Instant> healthy_since_;
+    std::optional<sim::Instant> held_since_;
+    std::optional<sim::Instant> first_held_;  // Since the last progress.
+    sim::Duration delay_ = sim::Duration::zero();
     std::set<std::string> clients_;
     /// The connections, by socket. A connection is removed when the client closes it, but not when
     /// the cluster closes it.

@@ -13,6 +13,8 @@
 
 namespace assize::checkers::app {
 
+using namespace sim::literals;
+
 namespace {
 
 bool was_readable(const Item& item) {
@@ -82,8 +84,9 @@ private:
         const std::optional<Moment>& end = traffic_.history.stopped_early();
         if (!end || !traffic_.setup.timeout || traffic_.fetches_of(input).empty()) return false;
         const sim::EventId commit = traffic_.first_commit_past(input, groups_);
-        return postponed_in || end->at - traffic_.history.time_of_commit(commit) <
-                                   delivery_.within.value_or(*traffic_.setup.timeout);
+        const sim::Duration usual = std::max(*traffic_.setup.timeout, traffic_.setup.usual_within);
+        return postponed_in ||
+               end->at - traffic_.history.time_of_commit(commit) < delivery_.within.value_or(usual);
     }
 
     const DeliveryRule& delivery_;
@@ -390,6 +393,13 @@ private:
         } else if (sum_.unchecked > 0) {
             of_loss = fmt::format("{} of {} records were deleted, or unreadable at the end",
                                   sum_.unchecked, sum_.records);
+        }
+        const sim::Duration within = delivery_.within.value_or(traffic_.setup.usual_within);
+        if (const auto calm = traffic_.setup.calm_for; calm && *calm < within) {
+            of_repeat = fmt::format(
+                "the session ended {} s after the last fault or input, but a record can be "
+                "repeated for {} s (see `within`)",
+                *calm / 1_s, within / 1_s);
         }
         // A run that ended early must not pass, even if the delivery allows losses.
         const bool is_cut_short = lacks_input || (sum_.behind > 0 && !is_complete);

@@ -41,7 +41,8 @@ struct Comparison {
 /// An input without an output counts as lost only if the output can no longer arrive. That is the
 /// case when the group has committed an offset past the input, or when the application has finished
 /// all its work. If the application was stopped early, DeliveryRule::within must also have passed
-/// since that commit.
+/// since that commit. The absence of repeats is certain only if that time has passed since the last
+/// fault and the last input.
 /// Requires: `delivery` is an element of `all`.
 Comparison compare(const DeliveryRule& delivery, const std::vector<DeliveryRule>& all,
                    const Traffic& traffic);

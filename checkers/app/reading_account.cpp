@@ -91,6 +91,7 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
     if (const auto* changed = of_real(event.as<model::GroupStateChanged>())) {
         RealGroup& summary = group->summary;
         summary.members = changed->members;
+        progress_.on_group_changed();
         summary.max_members = std::max(summary.max_members, summary.members);
         summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
     } else if (const auto* left = of_real(event.as<model::GroupMemberRemoved>())) {
@@ -265,6 +266,16 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const ObservedCluster& clust
         measure_commit_pause(*group, status, now);
     }
     return all;
+}
+
+bool ReadingAccount::is_held(const GroupStatus& status) const {
+    const Group* group = sim::lookup(groups_, status.name);
+    const auto is_dead = [&](const MemberStatus& member) {
+        const RequestOrigin* origin = sim::lookup(group->members, member.id);
+        return origin && progress_.has_left(*origin);
+    };
+    return group &&
+           (status.state == "PreparingRebalance" || std::ranges::any_of(status.members, is_dead));
 }
 
 /// A library fetches ahead, so only the commits show that the application itself is held up.

@@ -44,6 +44,10 @@ public:
     /// clients have not finished.
     std::vector<UnfinishedWork> observe(const ObservedCluster& cluster, sim::Instant now);
 
+    /// Returns true if the coordinator makes the members of a real group wait: for the others to
+    /// join, or for the session of a dead member to expire.
+    bool is_held(const GroupStatus& status) const;
+
     std::set<std::string> groups_of(const RequestOrigin& origin) const {
         return sim::value_or(groups_of_, Client(origin.copy, origin.client),
                              std::set<std::string>());

@@ -36,7 +36,7 @@ struct DeliveryRule {
     /// `to` is the command in backticks.
     std::optional<std::int32_t> from_listing = std::nullopt;
     std::optional<std::int32_t> to_listing = std::nullopt;
-    /// The time after which a missing output is lost, if the scenario states it.
+    /// The time for which an output can be late or be repeated, if the scenario states it.
     std::optional<sim::Duration> within = std::nullopt;
 
     bool has_listing() const { return from_listing || to_listing; }
@@ -76,6 +76,10 @@ struct AppSetup {
     /// The results of the runs without faults. The list is empty in such a run itself.
     std::vector<ObservedResults> references = {};
     std::string check = {};  // The scenario's check in backticks, or an empty string.
+    sim::Duration usual_within = sim::Duration::zero();  // The default of DeliveryRule::within.
+    /// The time from the last fault or input until the session stopped the application. It is not
+    /// set if the application has exited by itself, and so can repeat nothing.
+    std::optional<sim::Duration> calm_for = std::nullopt;
 };
 
 /// Whether a consumer with isolation.level=read_committed can read a record at the end of the run.

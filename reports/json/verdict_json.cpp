@@ -38,6 +38,23 @@ void names_member(JsonMembers& json, const char* key, checkers::CaveatPolicy::Id
     names.insert(list.begin(), list.end());
 }
 
+// Names each reason for a failure after its effect, limit or guarantee.
+std::map<std::string, std::int64_t> cases_of_objections(const checkers::Verdict& verdict) {
+    std::map<std::string, std::int64_t> cases;
+    for (const checkers::Objection& each : objections_to(verdict)) {
+        const std::string_view name = !each.effect.empty() ? each.effect
+                                      : each.limit         ? to_string(each.limit->limit.measure)
+                                      : each.property      ? std::string_view(each.property->name)
+                                      : each.expectation   ? "expect"
+                                                           : "command";
+        cases[std::string(name)] += each.impact ? each.impact->records
+                                    : each.property
+                                        ? std::max<std::int64_t>(each.property->cases, 1)
+                                        : 1;
+    }
+    return cases;
+}
+
 // Writes or reads a witness as parallel lists, one for each field of its steps.
 void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
     std::vector<sim::EventId> events;
@@ -357,6 +374,8 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.required("result", run.verdict.result);
     std::vector<std::string> effects = effects_of(run.verdict);
     json.optional("effects", effects);
+    std::map<std::string, std::int64_t> objections = cases_of_objections(run.verdict);
+    json.optional("objections", objections, !objections.empty());
     json.optional("completed", run.completed);
     json.hash("trace_hash", run.trace_hash);
     json.optional("path", run.path);

@@ -300,8 +300,20 @@ void FaultDriver::add(FaultPlan fault) {
 }
 
 void FaultDriver::withdraw(std::size_t number) {
-    end_early(courses_[number]);
+    FaultProgress& course = courses_[number];
+    if (status(number).state == FaultStatus::State::kWaiting) {
+        course.is_unwanted = true;
+        notes_.push_back(fmt::format("fault {} ({}) was withdrawn before it began", number + 1,
+                                     name_of(course.plan->action)));
+    }
+    end_early(course);
     resume_restarts();
+}
+
+void FaultDriver::withdraw_untriggered() {
+    for (std::size_t i = 0; i < courses_.size(); ++i) {
+        if (!began(courses_[i]) && courses_[i].why_not.empty()) withdraw(i);
+    }
 }
 
 void FaultDriver::end_all() {
@@ -384,7 +396,8 @@ FaultStatus FaultDriver::status(std::size_t number) const {
                      .hits = 0,
                      .armed_at = course.armed_at,
                      .ended_at = course.ended_at,
-                     .withdrawn_at = course.withdrawn_at};
+                     .withdrawn_at = course.withdrawn_at,
+                     .lacks_target = !course.why_not.empty()};
     if (!began(course)) return made;
     const Effect& effect = *course.effect;
     made.state = course.ended_at ? kOver : kActive;
@@ -400,8 +413,8 @@ FaultStatus FaultDriver::status(std::size_t number) const {
 
 std::string FaultDriver::why_waiting(const FaultProgress& course) const {
     if (course.state == FaultProgress::State::kForbidden) return *why_idle(course);
-    if (course.withdrawn_at) return "it was ended before it began";
     if (!course.why_not.empty()) return course.why_not;
+    if (course.withdrawn_at) return "it was ended before it began";
     if (!course.when || course.state == FaultProgress::State::kTrying) return "its time is to come";
     return "it waits for " + to_words(std::get<AtEvent>(course.plan->begins).when);
 }
@@ -489,8 +502,9 @@ std::string FaultDriver::absent_client(const FaultProgress& course) const {
     return "";
 }
 
-/// Returns the reason why a fault had no effect, or std::nullopt if it had an effect.
+/// Returns why a fault had no effect, or std::nullopt if it had an effect or is not wanted.
 std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) const {
+    if (course.is_unwanted) return std::nullopt;
     const char* const too_late = world_.external_clients()
                                      ? "the session or the fault was ended before it could begin"
                                      : "the faults phase ended before the fault could start";

@@ -43,6 +43,7 @@ struct FaultStatus {
     std::optional<sim::Instant> ended_at;
     /// The time at which the fault was ended early during `assize serve`.
     std::optional<sim::Instant> withdrawn_at;
+    bool lacks_target = false;  // True if the fault became due, but has never found its target.
 };
 
 constexpr std::string_view to_string(FaultStatus::State state) {
@@ -97,10 +98,12 @@ public:
     /// Adds a fault whose times are measured from now. The fault's number is the value of size()
     /// before the call.
     void add(FaultPlan fault);
-    /// Ends a fault, or prevents it from starting.
+    /// Ends a fault at the user's request. If it has not started, it is not missed afterwards.
     /// Requires: `number` is less than size().
     void withdraw(std::size_t number);
-    /// end_all() calls off all faults as withdraw() does, and end_planned() only the faults of the
+    /// Withdraws the faults that are still waiting for their time or their event.
+    void withdraw_untriggered();
+    /// end_all() ends all faults or prevents their start, and end_planned() only the faults of the
     /// plan. Both also make all certificates valid again, and give all clients their current
     /// passwords.
     void end_all();
@@ -170,6 +173,7 @@ private:
         /// True if an attempt of the fault's admin request may have timed out. A broker can still
         /// carry out that attempt after the fault has been undone.
         bool was_slow = false;
+        bool is_unwanted = false;  // True if the user has withdrawn the fault before its start.
 
         bool awaits_event() const { return when && state == State::kToCome && !withdrawn_at; }
     };

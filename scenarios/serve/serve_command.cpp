@@ -29,6 +29,10 @@ namespace assize::scenarios {
 namespace {
 
 constexpr int kPortMax = 65'535;
+/// The defaults of `within`. The first outlasts the five minutes of many leases and retries, such
+/// as librdkafka's message.timeout.ms. In real time, every session would be too slow with it.
+constexpr sim::Duration kWithinInVirtualTime = sim::Duration::seconds(360);
+constexpr sim::Duration kWithinInRealTime = sim::Duration::seconds(5);
 
 /// The scenario that `assize serve` uses if the user gives no scenario.
 constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
@@ -186,6 +190,7 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
     // The saved plan keeps the name of the default cluster, so it repeats a session in virtual
     // time.
     all.header.background_work_takes_time = plan.scenario == "serve" && !plan.on;
+    all.header.usual_within = options.virtual_time ? kWithinInVirtualTime : kWithinInRealTime;
     const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
     const auto servers = brokers + plan.cluster.zookeepers;
     if (options.port + servers - 1 > kPortMax) {
@@ -329,6 +334,8 @@ ExitCode run_serve(ServeOptions options, const CommonOptions& common) {
     }
     if (const auto checked = serve::check_programs(plan->app); !checked)
         return print_error_lines(checked.error().code, checked.error().why);
+    if (!options.command.empty() && !options.virtual_time && !common.quiet)
+        serve::warn_of_inherited_urls(plan->app);
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     if (const auto prepared = prepare_real_nodes(*plan, options, common); !prepared)
         return print_error(prepared.error());

@@ -37,7 +37,7 @@ std::string_view words_of_end(model::AppEnd end) {
     switch (end) {
         case model::AppEnd::kExited: return "has ended";
         case model::AppEnd::kCaughtUp: return "has caught up";
-        case model::AppEnd::kIdle: return "has reached the end of its input, and is idle";
+        case model::AppEnd::kIdle: return "is idle";
         case model::AppEnd::kNoProgress: return "has made no progress within its timeout";
         case model::AppEnd::kFailed: return "has failed";
         case model::AppEnd::kInterrupted: break;
@@ -235,7 +235,8 @@ void SessionFrontend::on_turn() {
 bool SessionFrontend::is_over() {
     if (options_.command.empty()) return is_stopping();
     has_warned_ = has_warned_ || clients_->requests() > 0;
-    if (elapsed() > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
+    const auto began = stages_ ? stages_->test_began_at() : sim::Duration::zero();
+    if (began && elapsed() - *began > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
         say_now(options_.command.front() +
                 " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
     }
@@ -278,7 +279,19 @@ sim::Duration SessionFrontend::elapsed() const {
 }
 
 std::vector<std::string> SessionFrontend::obstacles() const {
-    return in_virtual_time_ ? in_virtual_time_->obstacles() : std::vector<std::string>();
+    auto all = in_virtual_time_ ? in_virtual_time_->obstacles() : std::vector<std::string>();
+    if (!stages_) return all;
+    for (const std::string& each : stages_->survivors())
+        all.push_back(each +
+                      " kept its port open although it was stopped; it must not run in a "
+                      "container or as a daemon");
+    return all;
+}
+
+void SessionFrontend::record(const serve::Input& input) {
+    write(to_bytes(input));
+    if (input.kind == serve::Input::Kind::kOnlyWatching)
+        say_now("The session waits for late outputs, until the time `within` has passed");
 }
 
 void SessionFrontend::note_interruption() {

@@ -62,7 +62,7 @@ public:
     std::vector<serve::Input> poll();
     void on_turn();
     std::uint8_t copy_at(int descriptor) const { return watch_ ? runner_->copy_at(descriptor) : 0; }
-    void record(const serve::Input& input) { write(to_bytes(input)); }
+    void record(const serve::Input& input);
     bool is_over();
     std::vector<serve::Input> take_report(bool has_ended);
     bool is_stopping() const;
@@ -72,8 +72,12 @@ public:
 
     /// Returns the time since the first cluster became ready, on the clock of the command.
     sim::Duration elapsed() const;
-    /// See VirtualTimeRunner::obstacles(). The list is empty in real time.
+    /// Returns the reasons why the programs could not be tested as the scenario describes.
     std::vector<std::string> obstacles() const;
+    /// See VirtualTimeRunner::notes().
+    std::vector<std::string> notes() const {
+        return in_virtual_time_ ? in_virtual_time_->notes() : std::vector<std::string>();
+    }
 
     /// Prints a line for the user, unless the output is quiet.
     void say(std::string_view line) const;

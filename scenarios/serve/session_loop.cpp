@@ -66,6 +66,9 @@ private:
     void save_expectations(const checkers::Verdict& verdict);
     std::string page_for_test(std::string page) const;
     bool has_run() const { return options_.traffic || requests_ > 0; }
+    bool expects_loss() const {
+        return steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
+    }
     ExitCode with_command(ExitCode judged) const;
 
     const Plan& plan_;
@@ -93,6 +96,7 @@ private:
     std::string reproduce_;  // The command that replays the current cluster.
     std::optional<serve::RealClients> clients_;  // The clients of the current cluster.
     std::int64_t requests_ = 0;                  // The total number of requests to all clusters.
+    bool has_tested_ = false;                    // True once a cluster has had a test or a record.
     std::optional<http::Server> server_;
 };
 
@@ -263,13 +267,21 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
         required.expectations.clear();
         required.has_limits = false;
         outside.unknowns.clear();
-        required.policy.allowed.emplace(checkers::kUnchecked);
     }
-    // A test that sends no record is judged by its own assertions.
-    if (concerns_test && !plan_.app) required.policy.allowed.emplace(checkers::kUnchecked);
-    if (concerns_test)
-        required.expects_loss =
-            steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
+    // A test that sends no record is judged by its own assertions. A cluster between or after the
+    // tests needs no record either, but the session as a whole must have tested something.
+    const bool has_records = result.stats.records_acked > 0;
+    const bool is_spare = !has_records && (source_.is_resetting() || has_tested_);
+    if ((concerns_test || is_spare) && (!plan_.app || !was_used))
+        required.policy.allowed.emplace(checkers::kUnchecked);
+    has_tested_ = has_tested_ || concerns_test || has_records;
+    required.expects_loss = expects_loss();
+    // A test ends its faults as a matter of course, which must not hide a misspelt target.
+    for (const FaultStatus& each :
+         concerns_test ? clients_->faults() : std::vector<FaultStatus>()) {
+        if (each.lacks_target && !each.plan.optional)
+            outside.unknowns.push_back("a fault of the test never fired: " + each.reason);
+    }
     // Do not report missing checks for a test. A test has its own assertions, and often has no
     // scenario file to which a check could be added.
     if (concerns_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
@@ -280,10 +292,12 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
     if (!has_run()) outside.unknowns.push_back(options_.command.front() + " sent no request");
 }
 
-/// Adds a test's expectation about lost records to the plan, so that a replay has the same result.
+/// Adds what a test expects and allows to the plan, so that a replay has the same result.
 void SessionLoop::save_expectations(const checkers::Verdict& verdict) {
-    if (steering_.reset_request().loss == serve::ResetRequest::Loss::kNotStated) return;
+    if (!source_.is_resetting() && steering_.resets() == 0) return;
     Plan plan = plan_;
+    if (verdict.policy.allowed.contains(checkers::kUnchecked))
+        plan.policy.allowed.emplace(checkers::kUnchecked);
     for (const checkers::Expectation& each : verdict.expectations) {
         if (each.caveat.empty()) plan.expect[each.property] = each.expected;
     }
@@ -294,7 +308,7 @@ void SessionLoop::save_expectations(const checkers::Verdict& verdict) {
 /// expectation, this function rewords the report to name the test instead.
 std::string SessionLoop::page_for_test(std::string page) const {
     constexpr std::string_view kOfScenario = "the scenario expects";
-    if (plan_text_ == to_toml(plan_)) return page;
+    if (!expects_loss()) return page;
     for (std::size_t at = 0; (at = page.find(kOfScenario, at)) != page.npos;)
         page.replace(at, kOfScenario.size(), "the test expects");
     return page;
@@ -318,6 +332,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
             "may have timed out",
             behind / sim::Duration::seconds(1)));
     }
+    for (const std::string& each : session_.notes()) result.notes.push_back(each);
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
     // Put the command's failure near the front, because the report shows only the first notes. A
     // note about a limit stays first.

@@ -212,7 +212,9 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
             "order",
             R"(inputs stay in order if they have the same "key", or the same "partition")"),
         field<&D::within, DurationCodec<1'000'000>>(
-            "within", "how long a missing output is waited for; default: the timeout of [app]"),
+            "within",
+            "how long a missing or a repeated output is waited for; default: at least 6m in "
+            "virtual time"),
     };
 }
 
@@ -263,7 +265,7 @@ Fields<ResultPlan> fields_of(TableOf<ResultPlan>) {
             "compare",
             R"("records" in any order (the default), "distinct-records" or "last-value-per-key")"),
         field<&R::within, DurationCodec<1'000'000>>(
-            "within", "how long a further result is waited for; default: the timeout of [app]"),
+            "within", "how long a further result is waited for; default: as for a delivery"),
     };
 }
 

@@ -365,6 +365,8 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     if (!given) return print_error(given.error());
     if (const auto checked = serve::check_programs(given->source.plan(0).app); !checked)
         return print_error_lines(checked.error().code, checked.error().why);
+    if (!settings.virtual_time && !common.quiet)
+        serve::warn_of_inherited_urls(given->source.plan(0).app);
     AppHuntOptions options = application_options(settings, std::move(*given));
     if (!settings.only_case.empty()) {
         const auto plan = plan_of_application_case(options);

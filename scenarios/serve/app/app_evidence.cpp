@@ -128,8 +128,11 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     }
 }
 
-void AppEvidence::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const {
+void AppEvidence::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside,
+                        sim::Duration usual_within, std::optional<sim::Duration> calm_for) const {
     checkers::app::AppSetup setup = setup_;
+    setup.usual_within = usual_within;
+    setup.calm_for = calm_for;
     for (const ProducerPlan& each : feed_) {
         if (plan_) add_partly_fed(each, checked.run_state().ledger().sends(), setup.partly_fed);
     }
@@ -210,6 +213,8 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
 }
 
 void AppEvidence::on_written(const ObservedBatch& batch) {
+    if (sim::find_by(setup_.deliveries, batch.partition.topic, &checkers::app::DeliveryRule::from))
+        input_batches_ += 1;
     const auto outputs = unwritten_.extract(batch.first_record);
     if (!outputs) return;
     for (const auto& each : outputs.mapped().records)

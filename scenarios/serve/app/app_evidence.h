@@ -58,6 +58,8 @@ public:
     /// Returns true if one of these results has the identity in a line of a listing.
     bool has_result(const DeliveryPlan& delivery, std::string_view line) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
+    /// Returns a number that grows with each input that real programs accept or write.
+    std::int64_t inputs() const { return accepted() + input_batches_; }
     /// Returns the number of distinct identities that real producers have sent to a topic, or
     /// std::nullopt if the topic has no identity.
     std::optional<std::int64_t> identities_sent_to(const std::string& topic) const;
@@ -68,10 +70,16 @@ public:
     bool awaits_load() const {
         return plan_ && plan_->load && !history_.end_of(model::AppCommand::kLoad);
     }
+    /// Returns true if neither the table [app] nor the report says so far what is to be checked.
+    bool declares_nothing() const {
+        return plan_ && plan_->deliveries.empty() && plan_->results.empty() && !plan_->check &&
+               history_.accepted().empty() && history_.processed().empty();
+    }
     checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
 
-    /// Checks the delivery guarantees of the application.
-    void check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const;
+    /// Checks the delivery guarantees of the application. See AppSetup for the two times.
+    void check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside,
+               sim::Duration usual_within, std::optional<sim::Duration> calm_for) const;
     /// Returns errors for the first few malformed lines of the report.
     const std::vector<RunError>& errors() const { return errors_; }
 
@@ -108,6 +116,7 @@ private:
     checkers::app::AppHistory history_;
     checkers::Router router_;
     std::vector<RunError> errors_;
+    std::int64_t input_batches_ = 0;
     /// The distinct results that the application has produced, for each delivery guarantee. If the
     /// results are records in an output topic, the key is Delivery::to, and the value holds the
     /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".

@@ -13,6 +13,11 @@ namespace assize::scenarios::serve {
 
 namespace {
 
+/// The setup is no work of the application, so its limit only serves to end a setup that hangs.
+constexpr std::int64_t kTimeoutsForSetup = 10;
+/// A killed process has closed its port after this time.
+constexpr sim::Duration kTimeToDie = sim::Duration::milliseconds(800);
+
 /// Returns the line of a log that most probably says why a command has failed. It is the first one
 /// that mentions an error, or else the last one.
 std::string reason_in_log(const std::filesystem::path& log) {
@@ -93,6 +98,10 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
         if (running != state.incarnation) state = {running, runner_.elapsed()};
         if (running && !state.is_ready) state.is_ready = programs_.is_ready(service.number);
         programs_.relay().set_open(service.number - kFirstService, state.is_ready);
+        if (!running && !app.end() && runner_.elapsed() - state.since > kTimeToDie &&
+            plan_.services.at(service.number - kFirstService).ready &&
+            programs_.is_ready(service.number))
+            survivors_.insert(programs_.name_of(service.number));
         state.is_paused = running && service.process->paused();
         if (state.is_paused) state.since = runner_.elapsed();
         if (!running || state.is_ready || app.end() ||
@@ -130,7 +139,7 @@ std::optional<Input> AppStages::run_setup() {
             processes_.fail(
                 {static_cast<int>(ExitCode::kNothingRan),
                  ended->status ? fmt::format("the setup failed with exit code {}", *ended->status)
-                               : "the setup did not end within the timeout of [app]"},
+                               : "the setup did not end within ten times the timeout of [app]"},
                 programs_.log_of(kSetupTask));
             return Application::input_of({model::AppEnd::kFailed, false});
         }
@@ -146,6 +155,7 @@ std::optional<Input> AppStages::run_setup() {
 void AppStages::begin_test() {
     for (std::uint8_t copy = 1; copy <= plan_.copies; ++copy) processes_.release(copy);
     stage_ = Stage::kTest;
+    test_began_at_ = runner_.elapsed();
 }
 
 std::vector<Input> AppStages::run_test(AppWatch& watch) {
@@ -216,8 +226,9 @@ std::optional<CommandOutcome> AppStages::run_task(std::uint8_t number, const std
     const Task& running = tasks_.at(number);
     const std::optional<int> status = running.start_error ? 127 : runner_.exit_status(number);
     // The load may run as long as the application makes progress.
-    if (!status && (number == kLoadTask || runner_.elapsed() - running.started_at <= plan_.timeout))
-        return std::nullopt;
+    const sim::Duration age =
+        (runner_.elapsed() - running.started_at) / (number == kSetupTask ? kTimeoutsForSetup : 1);
+    if (!status && (number == kLoadTask || age <= plan_.timeout)) return std::nullopt;
     const Task task = std::move(tasks_.extract(number).mapped());
     CommandOutcome outcome{role};
     if (!status) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,10 @@ public:
     void close_ports(const Application& app);
     /// Returns true once the last commands have run, and all services have ended.
     bool is_over(const Application& app) const;
+    /// Returns the time on the clock of the command at which the application was first started.
+    std::optional<sim::Duration> test_began_at() const { return test_began_at_; }
+    /// Returns the services that have kept their ports open although a fault had stopped them.
+    const std::set<std::string>& survivors() const { return survivors_; }
 
 private:
     enum class Stage : std::uint8_t {
@@ -79,6 +84,8 @@ private:
     bool has_load_ended_ = !plan_.load;
     std::optional<sim::Duration> ended_at_;  // The time at which the last copy had exited.
     bool has_listed_at_end_ = false;
+    std::optional<sim::Duration> test_began_at_;
+    std::set<std::string> survivors_;
 };
 
 }  // namespace assize::scenarios::serve

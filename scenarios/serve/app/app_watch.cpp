@@ -30,8 +30,9 @@ bool is_in_rebalance(const monitor::GroupStatus& group) {
 }
 
 /// A copy that has sent nothing for the whole timeout may not need the cluster at all.
-bool is_copy_starting(const AppCopy& copy, sim::Instant now, sim::Duration timeout) {
-    const bool is_silent = !copy.life.has_sent && now - copy.life.started_at < timeout;
+bool is_copy_starting(const AppCopy& copy, sim::Instant released, sim::Instant timeout_ago) {
+    const bool is_silent =
+        !copy.life.has_sent && std::max(copy.life.started_at, released) > timeout_ago;
     return !copy.is_finished && (!copy.runs() || is_silent || copy.life.is_signalled);
 }
 
@@ -45,6 +46,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     const auto& copies = clients_.application()->copies();
     const sim::Instant now = world.simulation().now();
     const bool has_exited = std::ranges::all_of(copies, &AppCopy::is_finished);
+    if (!tested_since_) may_recover_from_ = tested_since_.emplace(now);
     if (now < next_look_ && !has_exited) return std::nullopt;
     // An application may need its services before it can send its first request.
     const bool may_await_service =
@@ -67,7 +69,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     if (now - may_recover_from_ > plan.phases.healing.within)
         return Application::input_of({kInterrupted, false});
     const bool is_starting = std::ranges::any_of(copies, [&](const AppCopy& each) {
-        return is_copy_starting(each, now, source_.patience());
+        return is_copy_starting(each, *tested_since_, now - source_.patience());
     });
     const bool is_disturbed = !cluster.is_whole || faults.has_active_fault() || !are_services_ready;
     const bool is_unsettled = is_disturbed || is_starting;
@@ -107,13 +109,31 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
                                              : kQuietWithoutCommits);
 }
 
-std::optional<Input> AppWatch::end_by_state(const State& state, sim::Duration quiet) const {
+std::optional<Input> AppWatch::end_by_state(const State& state, sim::Duration quiet) {
     if (ends_when_caught_up(clients_.world().plan()) && state.seems_done && !state.expects_more) {
         if (clients_.fault_driver().has_active_fault()) return Input{Input::Kind::kHeal};
         if (is_quiet_for(quiet) && !state.is_awaited && has_waited_for_outputs(state))
-            return Application::input_of({model::AppEnd::kCaughtUp, true});
+            return end_after_watching(state, {model::AppEnd::kCaughtUp, true});
     }
     return end_by_timeout(state);
+}
+
+/// An application that looks finished can still repeat an output, or produce a missing one, when a
+/// lease or a retry falls due.
+std::optional<Input> AppWatch::end_after_watching(const State& state, model::AppEnded end) {
+    const AppPlan& app = *clients_.world().plan().app;
+    const sim::Duration usual = clients_.usual_within();
+    sim::Duration longest = app.check ? usual : sim::Duration::zero();
+    for (const DeliveryPlan& each : app.deliveries) {
+        if (each.guarantee != DeliveryGuarantee::kAtLeastOnce || state.wait_for_outputs)
+            longest = std::max(longest, each.within.value_or(usual));
+    }
+    for (const ResultPlan& each : app.results)
+        longest = std::max(longest, each.within.value_or(usual));
+    if (clients_.calm_for() >= scaled(longest) || clients_.fault_driver().has_active_fault())
+        return Application::input_of(end);
+    if (std::exchange(is_only_watching_, true)) return std::nullopt;
+    return Input{Input::Kind::kOnlyWatching};
 }
 
 void AppWatch::on_listed(Listings listings) {
@@ -133,7 +153,7 @@ bool AppWatch::has_waited_for_outputs(const State& state) const {
            clients_.world().simulation().now() - changed_at_ >= scaled(*state.wait_for_outputs);
 }
 
-std::optional<Input> AppWatch::end_by_timeout(const State& state) const {
+std::optional<Input> AppWatch::end_by_timeout(const State& state) {
     using enum model::AppEnd;
     const ClientProgress& progress = clients_.recorder().activity().progress();
     const sim::Instant now = clients_.world().simulation().now();
@@ -141,12 +161,13 @@ std::optional<Input> AppWatch::end_by_timeout(const State& state) const {
     const sim::Duration owed = state.wait_for_outputs.value_or(sim::Duration::zero());
     const bool waits_longer = owed > clients_.world().plan().app->timeout;
     const sim::Duration timeout = waits_longer ? scaled(owed) : source_.patience();
-    if (clients_.requests() == 0 || now - clients_.application()->started_at() < source_.patience())
-        return std::nullopt;
+    const sim::Instant started_at = std::max(clients_.application()->started_at(), *tested_since_);
+    if (clients_.requests() == 0 || now - started_at < source_.patience()) return std::nullopt;
     if ((!state.is_done || state.is_awaited) && progress.longest_wait(now) >= timeout)
         return Application::input_of({kNoProgress, false});
     // A member can lose its place long after the last progress, and then gets its own timeout.
-    if (progress.stalled_for(now) < timeout * (state.is_awaited ? 2 : 1)) return std::nullopt;
+    const sim::Duration stalled = std::min(progress.stalled_for(now), now - *tested_since_);
+    if (stalled < timeout * (state.is_awaited ? 2 : 1)) return std::nullopt;
     // Do not wait for a stopped broker to return. Its return would hide that the application needed
     // it.
     const bool may_hide =
@@ -161,7 +182,7 @@ std::optional<Input> AppWatch::end_by_timeout(const State& state) const {
     // transaction open, which only the transaction timeout ends.
     const bool is_complete = state.seems_done && !state.is_busy;
     const bool has_caught_up = is_complete && !state.is_awaited;
-    return Application::input_of({has_caught_up ? kCaughtUp : kIdle, is_complete});
+    return end_after_watching(state, {has_caught_up ? kCaughtUp : kIdle, is_complete});
 }
 
 void AppWatch::note_outputs(bool is_disturbed) {

@@ -11,7 +11,7 @@
 namespace assize::scenarios::serve {
 
 /// Decides when the test of the application ends, by the rules in
-/// docs/guides/applications.md#declaring-guarantees. This class only reads the simulation. Its
+/// docs/guides/applications.md#when-the-session-ends. This class only reads the simulation. Its
 /// decisions are recorded as inputs, so a replay does not need it.
 class AppWatch {
 public:
@@ -46,9 +46,11 @@ private:
         bool operator==(const State&) const = default;
     };
     /// `quiet` is the least time without output after which the application has caught up.
-    std::optional<Input> end_by_state(const State& state, sim::Duration quiet) const;
+    std::optional<Input> end_by_state(const State& state, sim::Duration quiet);
     /// Returns the end of the test if the application has made no progress for its timeout.
-    std::optional<Input> end_by_timeout(const State& state) const;
+    std::optional<Input> end_by_timeout(const State& state);
+    /// Returns `end` once no late output is to be expected. Until then, returns kOnlyWatching once.
+    std::optional<Input> end_after_watching(const State& state, model::AppEnded end);
     /// Returns true if the application has had no output for longer than it usually pauses.
     bool is_quiet_for(sim::Duration least) const;
     void note_outputs(bool is_disturbed);
@@ -59,6 +61,9 @@ private:
     const RealClients& clients_;
     const LiveSource& source_;
     std::optional<sim::Instant> began_;  // Since when the first request has been due.
+    /// The time of the first look, which follows the start of the services and the setup.
+    std::optional<sim::Instant> tested_since_;
+    bool is_only_watching_ = false;
     std::optional<State> last_state_;
     sim::Instant state_since_ = sim::Instant::origin();
     Listings listings_;

@@ -1,6 +1,7 @@
 #include "scenarios/serve/app/programs.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -22,13 +23,9 @@ LoadError unavailable(std::string why) {
     return {ExitCode::kUnavailable, std::move(why)};
 }
 
-/// Returns the inherited variables that could lead a client of PostgreSQL to another server.
-std::vector<std::string> inherited_postgres_variables() {
+std::vector<std::string> inherited_variables() {
     std::vector<std::string> names;
-    for (char** each = environ; *each; ++each) {
-        const std::string name(*each, std::strcspn(*each, "="));
-        if (name.starts_with("PG")) names.push_back(name);
-    }
+    for (char** each = environ; *each; ++each) names.emplace_back(*each, std::strcspn(*each, "="));
     return names;
 }
 
@@ -64,6 +61,20 @@ sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app) {
     if (std::ranges::count(app->services, ServiceKind::kPostgres, &ServicePlan::kind) > 0)
         TRY(find_postgres().map_error(unavailable));
     return {};
+}
+
+void warn_of_inherited_urls(const std::optional<AppPlan>& app) {
+    std::vector<std::string> names = inherited_variables();
+    std::erase_if(names, [&](const std::string& name) {
+        const auto replaces_it = [&](const ServicePlan& each) {
+            return each.kind && (name == "DATABASE_URL" || name == variable_of(each, "URL"));
+        };
+        return !name.ends_with("_URL") || name == "ASSIZE_URL" ||
+               (app && std::ranges::any_of(app->services, replaces_it));
+    });
+    if (names.empty()) return;
+    fmt::print(stderr, "assize: warning: COMMAND inherits {}; a test must not reach real data\n",
+               fmt::join(names, ", "));
 }
 
 bool has_fixed_port(const AppPlan& app) {
@@ -138,9 +149,11 @@ void Programs::publish(const ServicePlan& plan, const Service& service, std::uin
                       {"PGDATABASE", "postgres"},
                       {"DATABASE_URL", url},
                       {"PSQLRC", "/dev/null"}});
-    shared_.hidden_variables = inherited_postgres_variables();
-    std::erase_if(shared_.hidden_variables,
-                  [&](const auto& each) { return variables.contains(each); });
+    // An inherited variable could lead a client of PostgreSQL to another server.
+    shared_.hidden_variables = inherited_variables();
+    std::erase_if(shared_.hidden_variables, [&](const auto& each) {
+        return !each.starts_with("PG") || variables.contains(each);
+    });
 }
 
 std::string Programs::name_of(std::uint8_t program) const {

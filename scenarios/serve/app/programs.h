@@ -20,6 +20,10 @@ namespace assize::scenarios::serve {
 /// Fails: --allow-commands is missing. The message lists the commands. Or see find_postgres().
 sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app);
 
+/// Prints the names of the inherited variables that end in _URL. In real time, they can lead an
+/// application that gets faults to a database whose data matters.
+void warn_of_inherited_urls(const std::optional<AppPlan>& app);
+
 /// Returns true if two sessions in real time would need the same port.
 bool has_fixed_port(const AppPlan& app);
 

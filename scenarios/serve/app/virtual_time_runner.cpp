@@ -228,4 +228,11 @@ std::vector<std::string> VirtualTimeRunner::obstacles() const {
     return all;
 }
 
+std::vector<std::string> VirtualTimeRunner::notes() const {
+    return sim::collect<std::string>(machine_->tracer.datagram_targets, [](const auto& each) {
+        return "COMMAND sent UDP packets to " + each +
+               ", which reach no other program in virtual time";
+    });
+}
+
 }  // namespace assize::scenarios::serve

@@ -39,6 +39,8 @@ public:
     sim::Duration run(std::span<pollfd> descriptors, sim::Duration most);
     /// Returns a sentence for each thing that the command has tried, and that needs real time.
     std::vector<std::string> obstacles() const;
+    /// Returns a sentence for each address to which the command has sent UDP packets in vain.
+    std::vector<std::string> notes() const;
 
 private:
     struct Machine;

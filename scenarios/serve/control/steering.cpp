@@ -138,7 +138,7 @@ Steering::Task Steering::end_fault(std::int64_t id) {
 }
 
 Steering::Task Steering::heal() {
-    source_.enter({Input::Kind::kHeal});
+    source_.enter({.kind = Input::Kind::kHeal, .detail = 1});
     return after_turn([this] { return faults(); });
 }
 

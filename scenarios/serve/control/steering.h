@@ -34,7 +34,7 @@ class Wait;
 
 /// The options of POST /api/reset.
 struct ResetRequest {
-    /// Whether a test expects acknowledged records to be lost. This becomes part of [expect].
+    /// A test states whether it expects a loss. With kForbidden, the usual rule applies.
     enum class Loss : std::uint8_t { kNotStated, kForbidden, kExpected };
 
     /// If true, report.html and the pictures are written even if the run passed.

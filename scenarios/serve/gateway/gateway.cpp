@@ -134,6 +134,7 @@ void Gateway::apply(const Input& input) {
         case Input::Kind::kStop:
         case Input::Kind::kReport:
         case Input::Kind::kHeal: return obey_(input);
+        case Input::Kind::kOnlyWatching: return;
         case Input::Kind::kEnd:
             for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
             recorder_.finish();

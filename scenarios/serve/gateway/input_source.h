@@ -23,6 +23,8 @@ public:
     /// Runs the simulation until `limit`, and applies the inputs when they are due. May return
     /// before `limit`, but only after the time has advanced past the last applied input.
     virtual void run_until(Gateway& gateway, sim::Instant limit) = 0;
+    /// Returns the virtual time without progress after which a running client counts as stuck.
+    virtual sim::Duration patience() const { return sim::Duration::max(); }
 };
 
 /// Replays the inputs of a recorded session. If the recording is incomplete, the session ends one

@@ -108,6 +108,7 @@ void RealClients::run_until(sim::Instant limit) {
     if (world_->simulation().now() < limit) return;
     if (world_->plan().on) world_->cluster().run_until(limit);
     ended_ = limit;
+    if (application_ && !application_->end()) note_calm(limit);
     note_topics();
     if (limit - observed_at_ >= kObserveEvery || !is_open()) {
         observed_at_ = limit;
@@ -132,6 +133,14 @@ void RealClients::close() {
 
 bool RealClients::has_fed_all() const {
     return workloads_ && workloads_->sends_have_ended() && !evidence_->awaits_load();
+}
+
+void RealClients::note_calm(sim::Instant now) {
+    const std::int64_t count = faults_->begun() + evidence_->inputs();
+    if (std::exchange(disturbances_, count) != count || faults_->has_active_fault() ||
+        !has_fed_all())
+        disturbed_at_ = now;
+    calm_for_ = now - std::max(disturbed_at_, application_->started_at());
 }
 
 // --- Faults.
@@ -163,7 +172,10 @@ void RealClients::obey(const Input& command) {
         if (!command.frame.empty()) recorder_->activity().progress().on_progress(command.at);
         return evidence_->on_report(command);
     }
-    if (command.kind == Input::Kind::kHeal) return faults_->end_all();
+    if (command.kind == Input::Kind::kHeal) {
+        if (command.detail == 1) faults_->withdraw_untriggered();
+        return faults_->end_all();
+    }
     if (command.kind == Input::Kind::kEndFault) {
         if (command.socket < faults_->size()) faults_->withdraw(command.socket);
         return;
@@ -302,13 +314,23 @@ void RealClients::observe_activity() {
 }
 
 void RealClients::check_requests(checkers::OutsideEvidence& outside) const {
-    if (gateway_) outside.findings.push_back(rejected().findings());
+    if (!gateway_) return;
+    outside.findings.push_back(rejected().findings());
+    // At the end of the run, check() adds the rest.
+    if (!faults_) return;
+    recorder_->activity().add_so_far(outside, checkers::Guaranteed{application_ != nullptr},
+                                     ended(), source_.patience());
+    outside.is_app_unchecked = evidence_->declares_nothing();
 }
 
 void RealClients::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const {
     if (!gateway_) return;
     add_activity(outside);
-    evidence_->check(checked, outside);
+    const bool was_stopped = application_ && !(application_->end() && application_->end()->reason ==
+                                                                          model::AppEnd::kExited);
+    evidence_->check(checked, outside, header_.usual_within,
+                     was_stopped ? std::optional(calm_for_) : std::nullopt);
+    add_unreached_app(outside);
     add_bypassed_services(outside);
     outside.party_for = [this, party_for = outside.party_for](const auto& property) {
         checkers::Responsibility found = party_for(property);
@@ -316,6 +338,20 @@ void RealClients::check(checkers::CheckerSet& checked, checkers::OutsideEvidence
             found.library = recorder_->processes().library_of(found.client, header_.library);
         return found;
     };
+}
+
+/// COMMAND may only ask a daemon, such as Docker's, to start the program. No fault reaches it then.
+void RealClients::add_unreached_app(checkers::OutsideEvidence& outside) const {
+    const std::set<std::int32_t>& active = recorder_->activity().programs_with_steps();
+    const auto is_copy = [](std::int32_t each) { return each > 0 && each < kFirstService; };
+    const auto names_copy = [](const FaultStatus& each) {
+        return std::ranges::any_of(each.targets, is_name_of_copy);
+    };
+    if (active.contains(0) && std::ranges::none_of(active, is_copy) &&
+        std::ranges::any_of(faults(), names_copy))
+        outside.unknowns.emplace_back(
+            "the faults did not reach the application, because the program that used Kafka is no "
+            "descendant of COMMAND; it must not run in a container or as a daemon");
 }
 
 /// In real time, a program can connect to a service's own port, where no network fault reaches it.

@@ -69,6 +69,9 @@ public:
     const ClusterObservation& observation() const;
     /// Returns true once the plan's producers and its load have nothing more to send.
     bool has_fed_all() const;
+    /// Returns the time since the last fault, the last input and the last start of the application.
+    sim::Duration calm_for() const { return calm_for_; }
+    sim::Duration usual_within() const { return header_.usual_within; }
     /// Returns a scenario with the topics and other names that a new fault may currently refer to.
     Scenario scenario_for_faults() const;
 
@@ -93,8 +96,10 @@ private:
     bool takes_run(const sim::Event&) override { return true; }
     void obey(const Input& command);
     void observe_activity();
+    void note_calm(sim::Instant now);
     void note_topics();
     void note_polled_settings();
+    void add_unreached_app(checkers::OutsideEvidence& outside) const;
     void add_bypassed_services(checkers::OutsideEvidence& outside) const;
     void add_activity(checkers::OutsideEvidence& outside) const;
 
@@ -119,6 +124,9 @@ private:
     mutable std::optional<ClusterObservation> observation_;
     /// The time of the last call of ClientActivity::observe().
     sim::Instant observed_at_ = sim::Instant::origin();
+    std::int64_t disturbances_ = 0;  // The number of faults and inputs so far.
+    sim::Instant disturbed_at_ = sim::Instant::origin();
+    sim::Duration calm_for_ = sim::Duration::zero();
     sim::Instant began_ = sim::Instant::origin();
     sim::Instant ended_ = sim::Instant::origin();
 };

@@ -74,9 +74,9 @@ std::vector<std::byte> to_bytes(const SessionHeader& header) {
     body.string(kEntryFormat, header.host);
     body.uint16(static_cast<std::uint16_t>(header.ports.size()));
     for (const std::uint16_t port : header.ports) body.uint16(port);
-    if (!header.library.empty() || header.background_work_takes_time)
-        body.string(kEntryFormat, header.library);
-    if (header.background_work_takes_time) body.int8(1);
+    body.string(kEntryFormat, header.library);
+    body.int8(header.background_work_takes_time ? 1 : 0);
+    body.int64(header.usual_within.nanoseconds());
     return entry_after(kSessionMagic, body.take());
 }
 
@@ -126,6 +126,8 @@ SessionReader::SessionReader(std::istream& file)
         for (std::uint16_t& port : header_.ports) port = reader.uint16();
         if (reader.remaining() > 0) header_.library = reader.string(kEntryFormat);
         if (reader.remaining() > 0) header_.background_work_takes_time = reader.int8() != 0;
+        if (reader.remaining() > 0)
+            header_.usual_within = sim::Duration::nanoseconds(reader.int64());
         if (!reader.ok()) damaged();
     }
     if (!error_ && header_.ports.empty()) error_ = "it has no header";
@@ -142,7 +144,7 @@ std::optional<Input> SessionReader::next() {
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
     if (reader.remaining() > 0) input.copy = static_cast<std::uint8_t>(reader.int8());
-    if (!reader.ok() || input.kind > Input::Kind::kStopServices || is_whole_ ||
+    if (!reader.ok() || input.kind > Input::Kind::kOnlyWatching || is_whole_ ||
         input.at < last_at_) {
         return damaged();
     }

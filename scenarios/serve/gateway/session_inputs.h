@@ -57,7 +57,7 @@ struct Input {
         /// The user ended a fault. The field `socket` is reused for the fault's number, counted
         /// from 0.
         kEndFault,
-        kHeal,
+        kHeal,  // All faults end. `detail` is 1 if the user has asked for that.
         /// The clients are about to be stopped. The field `socket` is reused for a timeout in
         /// virtual milliseconds. A client counts as stuck if it has made no progress for that long.
         /// `detail` is 1 if the user's command is still running.
@@ -77,6 +77,7 @@ struct Input {
         kCommandEnded,  // See CommandOutcome.
         kReferences,    // `frame` contains the results of the runs without faults, as JSON.
         kStopServices,
+        kOnlyWatching,  // The application seems finished. The session now waits for late outputs.
     };
     Kind kind;
     SocketId socket = 0;
@@ -114,6 +115,8 @@ struct SessionHeader {
     std::vector<std::uint16_t> ports = {};
     std::string library = {};  // The client library that the user's command imports, if known.
     bool background_work_takes_time = false;  // See let_background_work_take_time().
+    /// The time for which late outputs are awaited if the scenario gives no `within`.
+    sim::Duration usual_within = sim::Duration::zero();
     bool operator==(const SessionHeader&) const = default;
 };
 

@@ -174,6 +174,9 @@ void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {
     // Ignore fetches of replicas, and of clients that pose as replicas, because they also receive
     // uncommitted records.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
+    // With such a minimum, the broker holds the request although it has records.
+    if (request->min_bytes > 1)
+        activity_.progress().allow_delay(sim::Duration::milliseconds(request->max_wait_ms));
     const bool reads_committed = request->isolation_level == 1;
     ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
     if (!known) {

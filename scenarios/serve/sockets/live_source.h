@@ -87,9 +87,8 @@ public:
     std::uint64_t turns() const { return turns_; }
     const ClockPace& pace() const { return pace_; }
     void set_pace(ClockPace pace);
-    /// Returns the virtual time without progress after which a client counts as stuck. This time
-    /// grows with the speed, because a client's own timeouts and backoffs take real time.
-    sim::Duration patience() const;
+    /// The time grows with the speed, because a client's own timeouts and backoffs take real time.
+    sim::Duration patience() const override;
     /// Ends the inputs of this run immediately, and closes all connections. Does nothing once the
     /// session is ending, because repeated resets could otherwise keep the session alive.
     void reset() { is_resetting_ = !over_since_; }

@@ -180,7 +180,7 @@ sim::Result<os::PrivateFolder, std::string> SessionSecurity::write_client_config
         {ca, os::KeyStore{.certificates = authority_.certificates}.pem() + for_clients_.pem()}};
     for (const UserPlan& user : all_users(plan_)) {
         if (user.name.starts_with('.') || user.name.find('/') != std::string::npos) continue;
-        const auto home = user.name == kOperatorUser ? folder : folder / "users" / user.name;
+        const auto home = folder / "users" / user.name;
         Settings java = login_settings(plan_, user.name);
         java["bootstrap.servers"] = bootstrap_servers;
         Settings native = java;
@@ -203,6 +203,11 @@ sim::Result<os::PrivateFolder, std::string> SessionSecurity::write_client_config
         }
         files[home / "java.properties"] = java_properties(java);
         files[home / "librdkafka.properties"] = librdkafka_properties(native);
+        // The default login is no super user, so that a test of ACLs cannot pass by accident.
+        for (const char* name : {"java.properties", "librdkafka.properties", "client.pem"}) {
+            if (user.name == kDefaultUser && files.contains(home / name))
+                files[folder / name] = files.at(home / name);
+        }
     }
     for (const auto& [path, content] : files) {
         TRY(os::write_whole_file(path, content));

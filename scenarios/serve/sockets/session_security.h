@@ -32,7 +32,7 @@ public:
 
     /// Writes client configuration files to a new folder, and returns the folder. The folder
     /// contains ca.pem, java.properties and librdkafka.properties. These settings log in as the
-    /// administrator, who is a super user. The files of other users are in users/NAME. Returns null
+    /// user `client`. The files of each user, such as `operator`, are in users/NAME. Returns null
     /// if the session has no security.
     /// Fails: a file cannot be written. The message has the file name and the system error.
     sim::Result<os::PrivateFolder, std::string> write_client_config(

@@ -60,6 +60,7 @@ public:
     std::set<std::string> unsupported;
     /// The addresses and host names that a program tried to reach, and that no program serves.
     std::set<std::string> outside;
+    std::set<std::string> datagram_targets;  // The addresses to which a program sent UDP packets.
     std::set<std::string> socket_files;  // The Unix domain sockets that the programs have bound.
     /// False if real time has influenced the run. `unsupported` then has the reason.
     bool is_repeatable = true;

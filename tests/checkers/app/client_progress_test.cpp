@@ -56,6 +56,29 @@ TEST(ClientProgress, work_that_waits_for_less_is_undecided) {
     EXPECT_EQ(history.stop(), Status::kUndecided);
 }
 
+TEST(ClientProgress, the_wait_for_a_coordinator_does_not_count) {
+    ProgressHistory history;
+    history.pass(90_s, ClientProgress::Cluster::kHolding);
+    EXPECT_EQ(history.progress.stalled_for(history.now), 0_s);
+    history.pass(59_s);
+    EXPECT_EQ(history.progress.stalled_for(history.now), 59_s);
+}
+
+TEST(ClientProgress, an_endless_series_of_short_rebalances_counts) {
+    ProgressHistory history;
+    for (int i = 0; i < 21; ++i) {
+        history.pass(3_s, ClientProgress::Cluster::kHolding);
+        history.progress.on_group_changed();
+    }
+    EXPECT_EQ(history.stop(), Status::kViolated);
+}
+
+TEST(ClientProgress, a_coordinator_excuses_only_half_an_hour_without_progress) {
+    ProgressHistory history;
+    history.pass(1'861_s, ClientProgress::Cluster::kHolding);
+    EXPECT_EQ(history.stop(), Status::kViolated);
+}
+
 TEST(ClientProgress, an_idle_client_is_not_stuck) {
     ProgressHistory history;
     history.work.reset();

@@ -1,7 +1,7 @@
 # `assize serve` with real sockets, on free ports of the loopback interface.
-foreach(name IN ITEMS activity app app_hunt clock command ctl delivery errors everyday examples feed
-                      fixture http page programs progress scripted_clients secure_programs security
-                      steering verdict zookeeper)
+foreach(name IN ITEMS activity app app_hunt clock command ctl defaults delivery errors everyday
+                      examples feed fixture http page programs progress scripted_clients
+                      secure_programs security steering verdict zookeeper)
   assize_script_test(serve_${name} SCRIPT ${name}_test.py LABEL serve ARGUMENTS
                      $<TARGET_FILE:assize>)
 endforeach()
@@ -32,3 +32,8 @@ assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
                         "*.test_a_load_feeds_*"
                         "*.test_a_result_is_waited_*"
                         "*.test_a_pause_a_partition_*")
+assize_script_test(serve_waiting SCRIPT waiting_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "*.test_the_default_outlasts_*"
+                        "*.test_the_time_starts_again_*"
+                        "*.test_a_result_is_compared_*"
+                        "*.test_a_row_that_a_lease_*")

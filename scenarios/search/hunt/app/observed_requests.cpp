@@ -73,6 +73,17 @@ private:
     StepList list_;
 };
 
+/// Returns the time from which a session only waited for late outputs. An application may poll its
+/// database all that time, which would outnumber the steps of its work.
+sim::Instant end_of_work(const std::filesystem::path& run) {
+    std::ifstream file(run / kSessionFile, std::ios::binary);
+    serve::SessionReader session(file);
+    while (const auto input = session.next()) {
+        if (input->kind == serve::Input::Kind::kOnlyWatching) return input->at;
+    }
+    return sim::Instant::never();
+}
+
 }  // namespace
 
 std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
@@ -97,12 +108,13 @@ std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
 std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
                                           std::optional<std::int64_t> after_fault) {
     SessionSteps steps;
+    const sim::Instant end = end_of_work(run);
     // Read one frame at a time, because the trace of a busy application does not fit in memory.
     auto trace = reports::TraceFrames::open(run / kTraceFile);
     for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
         const auto log = trace->read(frame, {});
         for (std::size_t i = 0; log && i < log->size(); ++i) {
-            if (log->is<model::AppEnded>(i)) return steps.samples();
+            if (log->is<model::AppEnded>(i) || (*log)[i].at > end) return steps.samples();
             if (log->is<model::FaultBegan>(i) &&
                 log->number(i, &model::FaultBegan::fault) == after_fault)
                 after_fault.reset();

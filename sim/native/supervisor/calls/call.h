@@ -102,8 +102,9 @@ CallResult pretend_missing(Call& call);
 /// Reports the call by name, and makes it fail with ENOSYS.
 CallResult reject_call(Call& call);
 /// Returns true if Call::written is a DNS query on this socket, and adds its host name to
-/// Supervisor::outside.
-bool note_name_query(Call& call, const os::OwnedDescriptor& socket);
+/// Supervisor::outside. Notes the target of any other UDP packet. `destination` points to that
+/// target in the thread's memory, or is 0.
+bool note_datagram(Call& call, const os::OwnedDescriptor& socket, std::int64_t destination);
 /// Fills a buffer of the thread with bytes that follow from the seed, and returns their number.
 CallResult give_random_bytes(Call& call, std::int64_t address, std::int64_t size);
 

@@ -196,13 +196,19 @@ std::string program_at(int descriptor) {
     return label.substr(0, label.rfind('/'));
 }
 
-bool note_name_query(Call& call, const os::OwnedDescriptor& socket) {
+bool note_datagram(Call& call, const os::OwnedDescriptor& socket, std::int64_t destination) {
     constexpr std::size_t kHeaderBytes = 12;
     sockaddr_in peer{};
     socklen_t size = sizeof peer;
     if (!call.guest.supervisor.options.tracks_connections) return false;
     getpeername(socket.get(), reinterpret_cast<sockaddr*>(&peer), &size);
-    if (peer.sin_family != AF_INET || ntohs(peer.sin_port) != kPortOfDns) return false;
+    if (peer.sin_family != AF_INET || ntohs(peer.sin_port) != kPortOfDns) {
+        if (destination != 0) peer = call.memory.read<sockaddr_in>(destination);
+        if (peer.sin_family == AF_INET && !is_unix_socket(socket))
+            call.guest.supervisor.datagram_targets.insert(
+                fmt::format("{}:{}", inet_ntoa(peer.sin_addr), ntohs(peer.sin_port)));
+        return false;
+    }
     // Each part of the name follows a byte with its length.
     std::string name = call.written.c_str() + std::min(kHeaderBytes, call.written.size());
     for (std::size_t at = 0; at < name.size();)

@@ -28,8 +28,9 @@ constexpr int kBytesOfWakeUp = 8;
 
 struct Transfer {
     std::vector<Buffer> buffers;
-    std::int64_t offset = -1;  // -1 means the descriptor's own position.
-    std::int64_t flags = 0;    // Such as MSG_DONTWAIT.
+    std::int64_t offset = -1;      // -1 means the descriptor's own position.
+    std::int64_t flags = 0;        // Such as MSG_DONTWAIT.
+    std::int64_t destination = 0;  // The pointer to the address of a datagram.
 };
 
 std::vector<Buffer> one_buffer(const Call& call) {
@@ -106,7 +107,8 @@ CallResult write_to(Call& call, const Transfer& transfer) {
         call.written += call.memory.read_bytes(each.address, static_cast<std::size_t>(each.size));
     const OpenFile file(call, call[0]);
     if (std::ssize(call.written) > kBytesOfWakeUp) call.thread.spins = 0;
-    if (S_ISSOCK(file.status.st_mode) && note_name_query(call, file.copy)) return -ECONNREFUSED;
+    if (S_ISSOCK(file.status.st_mode) && note_datagram(call, file.copy, transfer.destination))
+        return -ECONNREFUSED;
     if (can_block(file, transfer)) return write_to_stream(call, file);
     if (!file.simulated) return kExecute;
     const int flags = fcntl(file.copy.get(), F_GETFL);
@@ -120,6 +122,12 @@ CallResult write_to(Call& call, const Transfer& transfer) {
     file.touch(call);
     if ((flags & O_DSYNC) != 0) done = file.simulated->sync(call.fiber);
     return done ? result : failure_of(done.error());
+}
+
+CallResult send_message(Call& call) {
+    static_assert(offsetof(msghdr, msg_name) == 0);
+    return write_to(
+        call, {buffers_of_message(call), -1, call[2], call.memory.read<std::int64_t>(call[1])});
 }
 
 CallResult send_file(Call& call) {
@@ -146,8 +154,8 @@ std::vector<CallRow> transfer_calls() {
         {18, "pwrite64", [](C c) { return write_to(c, {one_buffer(c), c[3]}); }},
         {20, "writev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2])}); }},
         {296, "pwritev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
-        {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3]}); }},
-        {46, "sendmsg", [](C c) { return write_to(c, {buffers_of_message(c), -1, c[2]}); }},
+        {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3], c[4]}); }},
+        {46, "sendmsg", send_message},
         {40, "sendfile", send_file},
         {275, "splice", [](C) { return CallResult(-EINVAL); }},  // Programs then copy the bytes.
     };

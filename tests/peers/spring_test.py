@@ -35,15 +35,23 @@ class Spring(ServeTest):
     def test_only_the_tests_with_a_loss_or_a_mistake_fail(self):
         results, said = self.run_tests("FirstTest,SecondTest")
         failures = {name: text for name, text in results.items() if text}
-        expected = {"losesARecord": "(?s)lost in this test: 1.*DATA LOST.*broker-.*report.html",
+        expected = {"losesARecord": "(?s)cases of lost: 1.*DATA LOST.*broker-.*report.html",
+                    "skipsARecord": "cases of skipped: 1",
                     "expectsALossInVain": "expects a loss",
                     "misspellsATopic()[1]": "did not take effect",
                     "misspellsATopic()[2]": "did not take effect",
                     "failsByItself": "(?s)its own mistake.*report.html"}
-        self.assertEqual((len(results), failures.keys()), (10, expected.keys()), said)
+        self.assertEqual((len(results), failures.keys()), (12, expected.keys()), said)
         for name, words in expected.items():
             self.assertRegex(failures[name], words)
         self.assertTrue(Path(re.search(r"/.*report.html", failures["losesARecord"])[0]).exists())
+
+    def test_a_loss_that_only_the_final_read_shows_fails_the_class(self):
+        results, said = self.run_tests("LateLossTest,SecondTest")
+        self.assertEqual((results.pop("losesARecordWithoutAcks"),
+                          results.pop("stillUsesTheClients")), ("", ""), said)
+        (of_class,) = results.values()
+        self.assertRegex(of_class, "(?s)cases of lost: 1.*DATA LOST")
 
     def test_tests_that_pass_leave_no_files(self):
         results, said = self.run_tests("FirstTest#usesTheClients,SecondTest")

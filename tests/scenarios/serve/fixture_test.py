@@ -66,7 +66,7 @@ class Fixture(ServeTest):
 
     def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
         self.pytest(SUITE, "-k",
-                    "not (in_a_session or accepts or is_killed or in_vain or misspells)")
+                    "not (in_a_session or accepts or is_killed or in_vain or misspells or effect)")
         problems = self.problems()
         self.assertEqual({name: kind for name, (kind, _) in problems.items()}, {
             "test_violates": "failure", "test_fails_by_itself": "failure",
@@ -90,6 +90,12 @@ class Fixture(ServeTest):
         problems = self.problems()
         self.assertRegex(problems["test_expects_a_loss_in_vain"][1], "the test expects .* violated")
         self.assertRegex(problems["test_misspells_its_fault"][1], "UNDECIDED.*never fired.*order-0")
+
+    def test_a_test_can_allow_or_deny_an_effect_and_fails_if_all_its_sends_are_rejected(self):
+        self.pytest(SUITE, "-k", "this_effect")
+        self.assertIn("2 failed, 2 passed", self.said)
+        self.assertEqual(set(self.problems()), {"test_repeats_with_this_effect[denied]",
+                                                "test_is_rejected_with_this_effect"})
 
     def test_the_run_of_a_test_that_lost_a_record_also_fails_in_a_replay(self):
         self.pytest(SUITE, "-k", "violates")

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Gives each test an empty, simulated Kafka cluster. The test fails if a guarantee is violated, a
- * record is lost, or a fault never starts: docs/guides/applications.md#using-assize-in-your-tests. The tests of a static field share a
+ * Gives each test an empty, simulated Kafka cluster. The test fails whenever a session would:
+ * docs/guides/applications.md#using-assize-in-your-tests. The tests of a static field share a
  * server, and so run one at a time.
  *
  * <p>If a static field is used outside a test, as Spring does when it creates its context, the
@@ -32,7 +32,7 @@ public final class AssizeExtension extends Cluster
     private volatile boolean wasUsedOutsideTest;
     private volatile boolean expectsLoss;
 
-    /** Takes the arguments of {@code assize serve}, such as a scenario and "--strict". */
+    /** Takes the arguments of {@code assize serve}, such as a scenario and "--allow=skipped". */
     public AssizeExtension(String... arguments) {
         this.arguments = List.of(arguments);
     }
@@ -118,7 +118,11 @@ public final class AssizeExtension extends Cluster
     @Override
     public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
         if (owner != context.getRequiredTestClass()) return;
-        owner = null;
+        try {
+            if (shared != null) shared.judgeClass();
+        } finally {
+            owner = null;
+        }
         if (server != null && !wasUsedOutsideTest) server.stop();
     }
 

@@ -19,6 +19,7 @@ final class Server {
     private static final int TIMEOUT_S = 60;  // For the start, and for the end.
     private static final Pattern VARIABLE = Pattern.compile("(?m)^([A-Z_]+)=(.*)\n");
 
+    private final String program = System.getenv().getOrDefault("ASSIZE_PROGRAM", "assize");
     private final Path out;
     private final Path log;  // A pipe would stop the session once it is full.
     private final Process process;
@@ -32,8 +33,7 @@ final class Server {
                 .toAbsolutePath();
         log = out.resolve("serve.log");
         List<String> command = new ArrayList<>(List.of(
-                System.getenv().getOrDefault("ASSIZE_PROGRAM", "assize"),
-                "serve", "--port", "0", "--until-eof", "--out", out.toString()));
+                program, "serve", "--port", "0", "--until-eof", "--out", out.toString()));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true)
@@ -79,6 +79,16 @@ final class Server {
     /** Returns the output after the variables, which ends with the verdict after end(). */
     String verdict() throws IOException {
         return output().replaceFirst("(?s).*ASSIZE_TOKEN=[^\n]*\n", "");
+    }
+
+    /** Returns the final result of the requests so far, while the session continues. */
+    String replay(String verdictSoFar, String option) throws IOException, InterruptedException {
+        String arguments = Cluster.member(verdictSoFar, "reproduce").substring("assize".length());
+        Process replay = new ProcessBuilder("sh", "-c", "\"$0\"" + arguments + " " + option, program)
+                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        String result = new String(replay.getInputStream().readAllBytes(), UTF_8);
+        if (!result.isEmpty()) return result;
+        throw new IllegalStateException("assize" + arguments + " ended with " + replay.waitFor());
     }
 
     /** Ends a session that has failed, and returns an exception with its last lines. */

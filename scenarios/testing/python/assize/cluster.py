@@ -24,7 +24,7 @@ class Run(NamedTuple):
     """The result of a cluster that a reset has ended."""
 
     folder: Path
-    exit_code: int  # 0 if the guarantees held.
+    exit_code: int  # 0 if the run passes.
     page: str  # The verdict and its story, as on a terminal.
     open_connections: int  # Those that clients had not closed.
     verdict: Json
@@ -97,7 +97,8 @@ class Cluster:
         """Heals and judges this cluster, and starts an empty one on the same ports.
 
         With `report` the folder has report.html even if no guarantee was violated. With
-        `forbid_loss` a lost record is a failure, unless expect_loss() or the scenario expects it.
+        `forbid_loss` the cluster is judged as that of a test, so its faults must have started even
+        if no client has used it. A loss fails in any case, unless it is expected or allowed.
         """
         loss = "&loss=expected" if self._expects_loss else "&loss=forbidden" if forbid_loss else ""
         self._expects_loss = False

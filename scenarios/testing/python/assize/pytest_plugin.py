@@ -113,7 +113,7 @@ def kafka(request: pytest.FixtureRequest, _assize_clusters: Clusters,
           _assize_runs: list[Run]) -> Iterator[Cluster]:
     """An empty, simulated Kafka cluster.
 
-    The test fails if a guarantee is violated, a record is lost, or a fault never starts.
+    The test fails whenever a session would, but it does not have to send a record.
     """
     try:
         cluster = _assize_clusters.begin(arguments_of(request))

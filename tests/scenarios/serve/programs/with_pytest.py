@@ -99,6 +99,25 @@ def test_violates(kafka):
     lose_a_record(kafka)
 
 
+@pytest.mark.assize("small.toml", "--speed", 10, "--allow=lost")
+def test_may_have_this_effect(kafka):
+    lose_a_record(kafka)
+
+
+@pytest.mark.parametrize("_", [pytest.param("allowed", marks=small), pytest.param(
+    "denied", marks=pytest.mark.assize("small.toml", "--deny=duplicated"))])
+def test_repeats_with_this_effect(kafka, _):
+    kafka.fault(when={"event": "batch_appended", "partition": "orders-0"},
+                reset={"from": ["clients"], "to": ["brokers"]})
+    assert write_to_leader(ports_of(kafka), batch(b"twice")) == 1
+
+
+@pytest.mark.assize("small.toml", "--set", "topic.0.config.max.message.bytes=10")
+def test_is_rejected_with_this_effect(kafka):
+    with Client(ports_of(kafka)[0]) as client:
+        assert client.write(batch(b"too large")) is None
+
+
 def test_fails_by_itself(kafka):
     assert topics_of(kafka) == ["its own mistake"]
 

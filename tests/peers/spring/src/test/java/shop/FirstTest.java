@@ -3,9 +3,15 @@ package shop;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.RepeatedTest;
@@ -46,6 +52,30 @@ class FirstTest extends WithKafka {
     void losesAsItExpects() throws Exception {
         kafka.expectLoss();
         losesARecord();
+    }
+
+    @Test
+    void withdrawsAFault() {
+        kafka.heal(kafka.fault("{\"at\": \"1h\", \"crash\": \"broker-1\"}"));
+    }
+
+    @Test
+    void skipsARecord() throws Exception {
+        var partition = new TopicPartition("skipped", 0);
+        var text = new StringDeserializer();
+        Map<String, Object> config = Map.of("bootstrap.servers", serversOfContext,
+                "group.id", "hasty", "enable.auto.commit", "false");
+        template.send("skipped", "read").get(60, SECONDS);
+        try (var consumer = new KafkaConsumer<>(config, text, text)) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            while (consumer.poll(Duration.ofMillis(100)).isEmpty()) continue;
+            consumer.commitSync();
+        }
+        template.send("skipped", "unread").get(60, SECONDS);
+        try (var consumer = new KafkaConsumer<>(config, text, text)) {
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(2)));
+        }
     }
 
     @Test

@@ -113,7 +113,7 @@ private:
     Contract contract_{setup_, run_.healing()};
     Causes causes_{trace_, run_.processes(), run_.partition_history(), ledger_};
     GroupDelivery groups_{ledger_};
-    OffsetsSurvive offsets_survive_{trace_, ledger_, white_box_};
+    OffsetsSurvive offsets_survive_{setup_, trace_, ledger_, white_box_};
     OffsetsOfOperator offsets_of_operator_;
     Attribution attribution_;
     ImpactCollector impact_collector_{run_};

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/service_limit.h"
@@ -270,6 +271,14 @@ struct RunConfig {
         sim::Instant since;  // The time of its first request.
     };
     std::map<std::string, RealMember> real_members = {};  // By member id.
+    /// A commit of a real client that has succeeded, with the last events before its request and
+    /// before its response.
+    struct RealCommit {
+        std::int64_t offset;
+        sim::EventId began, acknowledged;
+    };
+    /// The last one for each group and partition.
+    std::map<std::pair<std::string, std::string>, RealCommit> real_commits = {};
     /// False if the checkers may use only the events that can be observed on real nodes. See
     /// without_nodes.h.
     bool sees_nodes = true;

@@ -74,7 +74,7 @@ private:
     RunState run_{setup_, trace_, clock_, box_, ledger_};
     Contract contract_{setup_, run_.healing()};
     GroupDelivery groups_{ledger_};
-    OffsetsSurvive fetches_{trace_, ledger_, box_};
+    OffsetsSurvive fetches_{setup_, trace_, ledger_, box_};
     const Caveat caveats_[5] = {sample_caveat<0>(), sample_caveat<1>(), sample_caveat<2>(),
                                 sample_caveat<3>(), sample_caveat<4>()};
     const Caveat* catalogue_[5] = {&caveats_[0], &caveats_[1], &caveats_[2], &caveats_[3],

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
@@ -19,15 +21,30 @@ std::string in_words(const std::optional<std::int64_t>& offset) {
     return offset ? fmt::format("offset {}", *offset) : "no committed offset";
 }
 
-/// Checks whether an OffsetFetch response is stale. The response is stale if a newer commit with a
-/// different offset has been acknowledged. Returns that commit, or null if the response is correct.
-const CommittedOffset* missed_by(const std::optional<std::int64_t>& fetched,
+/// Returns the first record that can be the one that `commit` has written, or null.
+const CommittedOffset* record_of(const RunConfig::RealCommit& commit,
                                  const std::vector<CommittedOffset>& written) {
+    const auto since =
+        std::ranges::upper_bound(written, commit.began, {}, &CommittedOffset::written);
+    const auto found =
+        std::ranges::find(since, written.end(), commit.offset, &CommittedOffset::offset);
+    return found != written.end() && found->written <= commit.acknowledged ? &*found : nullptr;
+}
+
+/// Checks whether an OffsetFetch response is stale. The response is stale if a newer commit with a
+/// different offset has been acknowledged. Returns that commit, unless the response is correct.
+/// `real` may be null.
+std::optional<CommittedOffset> missed_by(const std::optional<std::int64_t>& fetched,
+                                         const std::vector<CommittedOffset>& written,
+                                         const RunConfig::RealCommit* real) {
+    const CommittedOffset* of_real = real ? record_of(*real, written) : nullptr;
     for (auto each = written.rbegin(); each != written.rend(); ++each) {
-        if (each->removed != kNoEvent || each->offset == fetched) return nullptr;
-        if (each->acknowledged != kNoEvent) return &*each;
+        if (each->removed != kNoEvent || each->offset == fetched) break;
+        CommittedOffset missed = *each;
+        if (&*each == of_real) missed.acknowledged = real->acknowledged;
+        if (missed.acknowledged != kNoEvent) return missed;
     }
-    return nullptr;
+    return std::nullopt;
 }
 
 void tell(PropertyVerdict& verdict, std::string_view group, std::string_view partition,
@@ -85,8 +102,9 @@ void OffsetsSurvive::on(const model::CommittedOffsetFetched& payload, const sim:
     const std::uint32_t group = ledger_.find_group(payload.group);
     const std::uint32_t partition = ledger_.find_partition(payload.partition);
     if (group == state::kNoNumber || partition == state::kNoNumber) return;
-    const auto* missed =
-        missed_by(payload.offset, ledger_.commits().find(group, partition).written);
+    const std::pair<std::string, std::string> names(payload.group, payload.partition);
+    const auto missed = missed_by(payload.offset, ledger_.commits().find(group, partition).written,
+                                  sim::lookup(setup_.real_commits, names));
     if (!missed) return;
     stale_.push_back({.group = std::string(payload.group),
                       .partition = std::string(payload.partition),

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/run_config.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"
@@ -44,8 +45,9 @@ public:
 
     /// Requires: The arguments must outlive this object, and must receive each event before this
     /// object does.
-    OffsetsSurvive(const sim::Trace& trace, const state::Ledger& ledger, const WhiteBox& box)
-        : trace_(trace), ledger_(ledger), box_(box) {}
+    OffsetsSurvive(const RunConfig& setup, const sim::Trace& trace, const state::Ledger& ledger,
+                   const WhiteBox& box)
+        : setup_(setup), trace_(trace), ledger_(ledger), box_(box) {}
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
@@ -63,6 +65,7 @@ private:
     void move_high_watermark(const sim::Event& event, std::int64_t to);
     std::int64_t high_watermark_of(std::string_view group, const sim::Event& event) const;
 
+    const RunConfig& setup_;
     const sim::Trace& trace_;
     const state::Ledger& ledger_;
     const WhiteBox& box_;

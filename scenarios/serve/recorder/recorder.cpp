@@ -7,6 +7,7 @@
 #include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/list_offsets.h"
 #include "model/wire/messages/metadata.h"
+#include "model/wire/messages/offset_commit.h"
 #include "scenarios/run/target/external_clients.h"
 #include "scenarios/serve/recorder/admin_requests.h"
 #include "sim/simulation.h"
@@ -21,6 +22,16 @@ constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 /// The first API versions that use transaction version 2 (KIP-890).
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;
 constexpr std::int16_t kFirstProduceOfVersion2 = 12;
+
+/// Calls `visit` with the name and the entry of each partition in an OffsetCommit message.
+void for_each_commit(const auto& message, const real::TopicNames& topics, auto visit) {
+    if (!message) return;
+    for (const auto& topic : message->topics) {
+        const std::string name = topics.of(topic.name, topic.topic_id);
+        for (const auto& each : topic.partitions)
+            visit(name + "-" + std::to_string(each.partition_index), each);
+    }
+}
 
 }  // namespace
 
@@ -86,6 +97,11 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);
     on_end_txn(exchange, sent);
+    exchange.began = sim::EventId(trace_.size());
+    for_each_commit(sent.as<wire::OffsetCommitRequest>(), topics_,
+                    [&](const std::string& partition, const auto& each) {
+                        exchange.offsets[partition] = each.committed_offset;
+                    });
     exchange.admin_begin = setup_.admin_requests.size();
     for (checkers::AdminRequest& each : admin_requests_in(sent, topics_))
         setup_.admin_requests.emplace_back(std::move(each)).began = simulation_.now();
@@ -242,6 +258,7 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
             activity_.on_response(exchange.note, real::response_error(*error), simulation_.now());
     }
     on_lookup(exchange, received);
+    on_committed(exchange, received);
     if (exchange.admin_begin < exchange.admin_end)
         end_admin_requests(exchange,
                            !is_error(received.first_error().value_or(wire::ErrorCode::kNone)));
@@ -258,6 +275,17 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
     } else if (exchange.transactions && received.first_error() == wire::ErrorCode::kNone) {
         exchange.transactions->on_ended(exchange.ending);
     }
+}
+
+void Recorder::on_committed(const Exchange& exchange, const real::ResponseFrame& frame) {
+    const auto note_success = [&](const std::string& partition, const auto& each) {
+        const std::int64_t* offset = sim::lookup(exchange.offsets, partition);
+        if (!offset || is_error(each.error_code)) return;
+        setup_.real_commits.insert_or_assign(
+            {exchange.note.group.value_or(""), partition},
+            checkers::RunConfig::RealCommit{*offset, exchange.began, sim::EventId(trace_.size())});
+    };
+    for_each_commit(frame.as<wire::OffsetCommitResponse>(), topics_, note_success);
 }
 
 /// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.

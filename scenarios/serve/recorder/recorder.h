@@ -48,6 +48,9 @@ struct Exchange {
     ObservedTransactions::Ending ending = {};
     /// The request has added this range to RunConfig::admin_requests.
     std::size_t admin_begin = 0, admin_end = 0;
+    /// The offsets of an OffsetCommit request, by partition.
+    std::map<std::string, std::int64_t> offsets = {};
+    sim::EventId began{0};  // The last event before the request.
 };
 
 /// Turns the frames of real clients into the events that the checkers read: sends, deliveries and
@@ -113,6 +116,7 @@ private:
     void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
                      std::optional<model::Offset> base);
     void on_end_txn(Exchange& exchange, const real::RequestFrame& frame);
+    void on_committed(const Exchange& exchange, const real::ResponseFrame& frame);
     void on_lookup(const Exchange& exchange, const real::ResponseFrame& frame);
     using Reported = checkers::app::ProtocolHistory::Reported;
     void note(Reported kind, const Exchange& exchange, std::string partition, std::int64_t value);

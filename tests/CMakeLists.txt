@@ -14,9 +14,12 @@ add_subdirectory(reports)
 add_subdirectory(scenarios)
 add_subdirectory(conformance)
 add_subdirectory(peers)
+add_subdirectory(harms)
 add_subdirectory(determinism)
 add_subdirectory(fuzz)
 add_subdirectory(bench)
+assize_script_test(format1 SCRIPT format1/format1_test.py LABEL cli
+                   ARGUMENTS $<TARGET_FILE:assize>)
 
 assize_command_test(kernel_with_sanitizers sanitizers_slow "${CMAKE_COMMAND}" --workflow --preset
                     asan)

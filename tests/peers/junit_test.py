@@ -52,6 +52,14 @@ class Extension(ServeTest):
                 fails = case.exit_code or case.fails_in_fixtures
                 self.assertIn("AssertionError" if fails else " 1 tests successful", said)
 
+    def test_a_planted_loss_fails_a_test_and_its_harmless_twin_passes(self):
+        scenario = (ROOT / "tests/harms/scenarios/loss.toml").read_text()
+        planted = 'variant = "acknowledge_before_isr"\n'
+        for bug, words in (planted, "(?s)AssertionError.*DATA LOST"), ("", " 1 tests successful"):
+            (self.folder / "loss.toml").write_text(bug + scenario)
+            self.assertRegex(self.junit(["WithJUnit$WithCase"], f"-Dend={END_OF_PLAN_NS}",
+                                        f"-Darguments=loss.toml {' '.join(SERVED)}"), words)
+
     def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
         self.scenario()
         said = self.junit(["WithJUnit", "WithJUnit$WithoutScenario", "WithJUnit$WithOwnServer"])

@@ -49,15 +49,15 @@ class Activity(ServeTest):
         self.assertRegex(page, r"transaction.timeout.ms=\d+ on late \(it is 8000 now\)")
 
     def test_a_client_that_lets_its_transaction_time_out_is_stuck_also_in_the_replay(self):
-        server = self.run_cases("hangs_in_transaction", "--strict")
+        server = self.run_cases("hangs_in_transaction")
         verdict = server.stop(1)
         self.assertIn("let its transaction time out", property_of(verdict, PROGRESS)["summary"])
         self.assertIn("was stopped", verdict["notes"][0])
         self.assert_replays(server, verdict)
 
-    def test_a_member_that_stops_reading_is_stuck_which_is_not_promised(self):
+    def test_a_member_that_stops_reading_is_stuck_which_fails_without_a_promise(self):
         server = self.run_cases("stops_reading")
-        progress = property_of(server.stop(INTERRUPTED), PROGRESS)
+        progress = property_of(server.stop(1), PROGRESS)
         self.assertEqual((progress["status"], progress["promised"]), ("violated", False))
         self.assertRegex(page_of(server), r"STUCK: |1 of 2 real clients was stuck")
         self.assertIn("billing owns input-0 in group billing", progress["summary"])
@@ -71,7 +71,9 @@ class Activity(ServeTest):
                 if retries:
                     write_to_leader(server.ports, batch(b"x", sequence=sequence))
                 pass_time(server, 1.5)
-                self.assertEqual(property_of(server.stop(), PROGRESS)["status"], status)
+                # Without the retry, nothing is acknowledged.
+                verdict = server.stop(0 if retries else 1)
+                self.assertEqual(property_of(verdict, PROGRESS)["status"], status)
 
     def test_a_reader_that_fetches_the_same_records_again_and_again_is_stuck(self):
         server = self.serve(self.scenario(), "--speed", SPEED, "--stuck-after", "1s")
@@ -81,7 +83,7 @@ class Activity(ServeTest):
             while server.api("GET", "/api/cluster")["now_ns"] < end:
                 client.ask(fetch(1))
                 time.sleep(0.05)
-            progress = property_of(server.stop(), PROGRESS)
+            progress = property_of(server.stop(1), PROGRESS)
         self.assertEqual((progress["status"], progress["summary"]),
                          ("violated", "own fetches orders-0@1 again and again"))
 
@@ -97,7 +99,7 @@ class Activity(ServeTest):
         self.assertRegex(assize("log", server.run).stdout, "message fault ended: .*EndTxn")
 
     def test_a_commit_past_records_that_were_not_fetched_skips_them_but_a_late_begin_not(self):
-        server = self.run_cases("seeks_and_commits begins_late", "--strict")
+        server = self.run_cases("seeks_and_commits begins_late")
         clients = server.stop(1)["clients"]
         self.assertEqual(clients["warnings"][0]["group"], "billing")
         self.assertEqual([(each["kind"], each["records"]) for each in clients["warnings"]],

@@ -38,7 +38,9 @@ class CtlTest(ServeTest):
         self.ctl("pause", "broker-3", "--for", "10ms", "--when", '{ event = "fault_ended" }')
         self.assertEqual(self.ctl("heal"), "All faults have ended.\n")
         self.ctl("wait")
-        # The pause was still waiting for its event, so the session has not tested it.
+        # The pause was still waiting for its event, so healing has withdrawn it.
+        self.assertIn("PASSED SO FAR", self.ctl("verdict"))
+        self.ctl("crash", "leader(odrers-0)")
         self.assertIn("UNDECIDED", self.ctl("verdict", code=IDLE_FAULT))
         self.assertIn("UNDECIDED", self.ctl("reset"))
         self.assertEqual(json.loads(self.ctl("crash", "broker-2", "--json"))["id"], 1)

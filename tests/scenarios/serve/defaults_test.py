@@ -31,6 +31,8 @@ write_to_leader(ports, batch(b"x"))
 
 
 class AllInterfaces(ServeTest):
+    options = ()
+
     def assert_result(self, server: Server, exit_code: int) -> dict:
         """Compares the API, `ctl verdict`, the end of the session and its replay."""
         so_far = server.api("GET", "/api/verdict")
@@ -137,6 +139,8 @@ class AllInterfaces(ServeTest):
 
 class OutOfReach(Sessions):
     """The test itself plays the daemon that starts a program on behalf of COMMAND."""
+
+    options = ()
 
     def test_a_crash_that_does_not_reach_the_application_leaves_the_session_undecided(self):
         server = self.serve(

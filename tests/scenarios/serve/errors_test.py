@@ -55,7 +55,7 @@ class Errors(ServeTest):
             client.sendall(produce(batch(b"d"), acks=0))
             client.wait_for_end()
         self.assertEqual(write_to_leader(server.ports, batch(b"last")), 3)
-        self.assert_replays(server, server.stop())
+        self.assert_replays(server, server.stop(1))  # The record with acks=0 is lost.
 
     def test_requests_are_watched_only_while_a_fault_needs_their_responses(self):
         server = self.serve(self.scenario())

@@ -137,6 +137,9 @@ class Server:
 
 
 class ServeTest(unittest.TestCase):
+    # Many tests are about the session itself, and give it no record or no result to check.
+    options = ("--allow", "unchecked")
+
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
@@ -146,7 +149,7 @@ class ServeTest(unittest.TestCase):
         return path
 
     def serve(self, *arguments) -> Server:
-        server = Server(self.folder, *arguments)
+        server = Server(self.folder, *self.options, *arguments)
         self.addCleanup(server.kill)
         return server
 

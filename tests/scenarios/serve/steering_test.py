@@ -86,7 +86,8 @@ class Faults(ServeTest):
     def test_each_action_begins_and_ends_at_run_time_and_replays(self):
         secure = self.serve(self.scenario(TRAFFIC + SECURITY), "--traffic", "--speed", 30,
                             "--set", "cluster.brokers=4", "--set", "producer.0.user=alice",
-                            "--set", "cluster.config.auto.create.topics.enable=false")
+                            "--set", "cluster.config.auto.create.topics.enable=false",
+                            "--allow", "skipped")  # A consumer skips a poison record.
         with_zookeeper = self.serve("--set", "cluster.zookeepers=1", "--speed", 30)
         examples = {each["name"]: tomllib.loads(each["example"])
                     for each in secure.api("GET", "/api/actions")}
@@ -201,7 +202,7 @@ class Faults(ServeTest):
         wait(server, "healthy")
         lose_three(server, 1)
         self.assertIn("broker-1 is down", wait(server, "healthy", 408, timeout="0s")["error"])
-        verdict = server.stop()
+        verdict = server.stop(1)
         self.assertEqual(property_of(verdict, SURVIVES)["cases"], 3)
         log = assize("log", server.run, "--kind", "fault_began", "--kind", "phase_began").stdout
         self.assertLess(log.rindex("crash broker-1"), log.index("healing"))
@@ -213,7 +214,7 @@ class Faults(ServeTest):
         lose_three(server, 1)
         saved, replayed = self.folder / "saved.toml", self.folder / "replayed.toml"
         saved.write_text(server.api("GET", "/api/scenario"))
-        self.assertEqual(property_of(server.stop(), SURVIVES)["cases"], 3)
+        self.assertEqual(property_of(server.stop(1), SURVIVES)["cases"], 3)
         said = assize("replay", server.run, "--as-plan", replayed).stderr
         self.assertIn("like the session", said)
         for plan in saved, replayed:

@@ -70,7 +70,7 @@ class Verdict(ServeTest):
     def test_a_loss_is_found_although_equal_records_took_its_offsets(self):
         server = self.lose_three(1)
         self.assertRaises(ConnectionRefusedError, Client, server.ports[0])
-        lost = property_of(server.stop(), SURVIVES)
+        lost = property_of(server.stop(1), SURVIVES)
         self.assertEqual((lost["status"], lost["promised"], lost["cases"]), ("violated", False, 3))
         self.assertIn("own", assize("timeline", server.run).stdout)
         self.assertIn("own/0", assize("log", server.run).stdout)
@@ -80,7 +80,7 @@ class Verdict(ServeTest):
         server = self.lose_three(1)
         with Client(server.ports[1]) as client:
             client.ask(request(DELETE_TOPICS, 1, struct.pack(">ih6si", 1, 6, b"orders", 30000)))
-        lost = property_of(server.stop(), SURVIVES)
+        lost = property_of(server.stop(1), SURVIVES)
         self.assertEqual(lost["cases"], 3)
         self.assertIn("deleted", lost["observed"])
 
@@ -163,7 +163,7 @@ class Verdict(ServeTest):
     def test_a_kept_session_replays_to_its_hash(self):
         if os.environ.get("ASSIZE_REWRITE"):
             server = self.lose_three(1)
-            (RECORDED / "trace_hash").write_text(server.stop()["trace_hash"] + "\n")
+            (RECORDED / "trace_hash").write_text(server.stop(1)["trace_hash"] + "\n")
             for name in "plan.toml", "session.bin":
                 shutil.copy(server.run / name, RECORDED)
         verdict = json.loads(assize("replay", RECORDED, "--json").stdout)
@@ -195,7 +195,7 @@ class VerdictSoFar(ServeTest):
         self.assertIn("broker-1 crashes", story[-2])
         self.assertRegex(story[-1], "broker-[23] becomes the leader of orders-0 in epoch 1")
 
-        final = server.stop()
+        final = server.stop(1)
         self.assertEqual(property_of(final, SURVIVES)["cases"], 3)
         self.assertEqual([each["name"] for each in now["properties"]],
                          [each["name"] for each in final["properties"]])

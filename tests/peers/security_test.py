@@ -36,13 +36,13 @@ class Tools(SecureTest):
 
     def test_kafka_configs_and_kafka_acls_let_a_new_user_in(self):
         server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-256"')
-        password = "chosen-by-the-operator"
+        operator, password = server.user("operator"), "chosen-by-the-operator"
         add_user = ("--alter", "--entity-type", "users", "--entity-name", "bob", "--add-config",
                     f"SCRAM-SHA-256=[password={password}],producer_byte_rate=1000000")
         for config in add_user[-1].split(","):
-            done = self.tool(server, "ConfigCommand", server.config, *add_user[:-1], config)
+            done = self.tool(server, "ConfigCommand", operator, *add_user[:-1], config)
             self.assertIn("Completed updating config for user bob", done.stdout)
-        described = self.tool(server, "ConfigCommand", server.config, "--describe", *add_user[1:5])
+        described = self.tool(server, "ConfigCommand", operator, "--describe", *add_user[1:5])
         self.assertIn("SCRAM-SHA-256=iterations=4096", described.stdout)
         self.assertIn("producer_byte_rate=1000000", described.stdout)
 
@@ -57,9 +57,9 @@ class Tools(SecureTest):
                           self.tool(server, name, wrong, *arguments).stdout)
         self.assertIn("AuthorizationException",
                       self.tool(server, "ConfigCommand", bob, *add_user[:-1], config).stdout)
-        self.assertEqual(self.tool(server, "AclCommand", server.config, *grant).returncode, 0)
+        self.assertEqual(self.tool(server, "AclCommand", operator, *grant).returncode, 0)
         self.assertIn("principal=User:bob, host=*, operation=WRITE, permissionType=ALLOW",
-                      self.tool(server, "AclCommand", server.config, "--list").stdout)
+                      self.tool(server, "AclCommand", operator, "--list").stdout)
         self.assertIn("read 20 orders", run(JavaClient.client, bob).stdout)
         self.finish(server, password, "a-wrong-guess")
 

@@ -113,7 +113,8 @@ class Feed(ServeTest):
             text = next((ROOT / "scenarios/library").rglob(f"{name}.toml")).read_text()
             equal = self.written(text.replace("value_bytes = 100", 'value = "same"'))
             with self.subTest(name):
-                own, templated = self.run_verdict(name), self.run_verdict(equal)
+                own, templated = (self.run_verdict(each, "--allow", "lost,skipped")
+                                  for each in (name, equal))
                 self.assertNotEqual(templated["trace_hash"], own["trace_hash"])
                 self.assertEqual(violated(templated), violated(own))
                 self.assertGreater(property_of(templated, broken)["cases"], 0)

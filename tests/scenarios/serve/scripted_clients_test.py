@@ -88,10 +88,10 @@ class Transactional:
 
 
 class ScriptedTest(ServeTest):
-    def one_broker(self, mode: str = "controllers = 1") -> Server:
+    def one_broker(self, mode: str = "controllers = 1", *options) -> Server:
         path = self.folder / "one.toml"
         path.write_text(ONE_BROKER.format(mode))
-        return self.serve(path)
+        return self.serve(path, *options)
 
 
 class Transactions(ScriptedTest):
@@ -146,7 +146,8 @@ class Versions(ScriptedTest):
             client.wait_for_end()
 
     def test_a_rejected_client_is_named_at_once_and_leaves_the_result_undecided(self):
-        server = self.one_broker()
+        # The broker also rejects a request with acks=0, whose record is then lost.
+        server = self.one_broker("controllers = 1", "--allow", "lost")
         write_to_leader(server.ports, batch(b"a"))
         unacknowledged = struct.pack(">hi", 0, 30000) + ORDERS_0 + sized(batch(b"b"))
         cases = {
@@ -172,7 +173,7 @@ class Versions(ScriptedTest):
                          ("undecided", "undecided", 4))
         self.assertEqual(set(understood["observed"].split("; ")), set(cases))
         self.assert_replays(server, verdict)
-        page = " ".join(assize("replay", server.run).stdout.split())
+        page = " ".join(assize("replay", server.run, "--allow", "lost").stdout.split())
         self.assertIn("The result is undecided", page)
         self.assertIn(next(iter(cases)), page)
 

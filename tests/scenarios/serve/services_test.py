@@ -69,7 +69,7 @@ class Sessions(ServeTest):
     def session(self, exit_code: int, scenario: str, *arguments) -> dict:
         (self.folder / "app.toml").write_text(scenario)
         self.done = assize("serve", self.folder / "app.toml", "--allow-commands", "--json",
-                           "--port", 0, "--out", self.folder / "out", *arguments)
+                           "--port", 0, "--out", self.folder / "out", *self.options, *arguments)
         self.assertEqual(self.done.returncode, exit_code,
                          self.done.stderr + self.done.stdout[:3000])
         return json.loads(self.done.stdout or "{}")
@@ -84,7 +84,7 @@ class Sessions(ServeTest):
 
     def text_of(self, verdict: dict) -> str:
         """Returns the report of a replay, which must have the session's trace."""
-        again = assize("replay", verdict["folder"])
+        again = assize("replay", verdict["folder"], *self.options)
         self.assertNotEqual(again.returncode, 3, again.stdout)
         return " ".join(again.stdout.split())
 
@@ -313,7 +313,8 @@ def tick():
     def test_the_first_line_says_that_nothing_was_checked(self):
         verdict = self.consume(0, CRASH, self.COUNT)
         self.assertRegex(self.text_of(verdict), "PASSED: [^.]* the application were not checked")
-        self.consume(2, CRASH, self.COUNT, "--strict")
+        self.options = ()
+        self.consume(2, CRASH, self.COUNT)
 
     def test_a_filter_is_a_result_and_no_loss(self):
         even = 'handle = lambda value: int(value) % 2 or send("invoices", value)'

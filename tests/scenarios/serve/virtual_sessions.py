@@ -12,7 +12,7 @@ BILLING = ROOT / "tests/bench/billing"
 class VirtualSessions(ServeTest):
     def session(self, exit_code: int, *arguments) -> tuple[dict, str]:
         """Returns the verdict and the application's output."""
-        done = assize("serve", "--json", "--out", self.folder / "out", *arguments)
+        done = assize("serve", "--json", "--out", self.folder / "out", *self.options, *arguments)
         self.assertEqual(done.returncode, exit_code, done.stderr)
         verdict = json.loads(done.stdout)
         output = (Path(verdict["folder"]) / "command.log").read_text()

@@ -84,8 +84,8 @@ producer.flush()
     def test_the_first_line_says_that_the_command_failed_or_was_stopped(self):
         for end, code, line in (("exit(9)", 9, r"COMMAND FAILED: .* 9 \(the run fails\)"),
                                 ("time.sleep(999)", 0, r"COMMAND STOPPED: .*\(the run passes\)")):
-            done = assize("serve", "--virtual-time", "--for", "320s", "--out", self.folder, "--",
-                          DEBIAN_PYTHON, "-c", ASYNC_CLIENT + end)
+            done = assize("serve", "--virtual-time", "--for", "320s", "--out", self.folder,
+                          *self.options, "--", DEBIAN_PYTHON, "-c", ASYNC_CLIENT + end)
             self.assertEqual(done.returncode, code, done.stderr)
             self.assertRegex(done.stdout + done.stderr, f"(?m)^{line}$")
 

@@ -43,6 +43,8 @@ time.sleep(1e6)
 
 
 class LateOutputs(Sessions):
+    options = ()
+
     def outbox(self, exit_code: int, scenario: str, *arguments, options=()) -> dict:
         return self.session(exit_code, OUTBOX + scenario, "--virtual-time", *options, "--",
                             DEBIAN_PYTHON, PROGRAMS / "leased_outbox.py", *arguments)
@@ -82,6 +84,8 @@ class LateOutputs(Sessions):
 
 
 class WaitsOfOthers(Sessions):
+    options = ()
+
     def relay(self, exit_code: int, scenario: str, *settings) -> dict:
         verdict = self.session(exit_code, RELAY + scenario, "--virtual-time", "--",
                                DEBIAN_PYTHON, PROGRAMS / "correct_relay.py", *settings)

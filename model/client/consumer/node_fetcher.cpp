@@ -9,6 +9,18 @@
 
 namespace assize::model::client {
 
+namespace {
+
+/// Returns true if `broker` is the partition's preferred replica, but its lease is over when the
+/// next fetch is due. Source: Kafka, AbstractFetch.selectReadReplica.
+bool returns_to_leader(const TopicPartitionState& state, BrokerId broker,
+                       sim::MonotonicInstant now) {
+    return state.fetchable() && state.read_from(sim::MonotonicInstant::origin()) == broker &&
+           state.read_from(std::max(now, state.retry_at())) != broker;
+}
+
+}  // namespace
+
 void NodeFetcher::run(sim::Fiber& fiber) {
     for (;;) {
         while (!update_session(fiber.now())) assignment_.work.wait(fiber, next_retry(fiber));
@@ -40,6 +52,10 @@ bool NodeFetcher::update_session(sim::MonotonicInstant now) {
     note_new_topic_ids();
     for (auto partition = changed_.begin(); partition != changed_.end();) {
         const TopicPartitionState* state = assignment_.find(*partition);
+        // No poll and no response tells the leader's fetcher that the partition is its own again.
+        if (state && returns_to_leader(*state, broker_, now) &&
+            session_.wanted().contains(*partition))
+            assignment_.work.notify_all();
         session_.want(*partition, state ? wanted(*state, now) : std::nullopt);
         const bool stays = state && !state->notes_changes(now);
         partition = stays ? std::next(partition) : changed_.erase(partition);

@@ -70,7 +70,8 @@ void explain_skip(Incident& incident, const GroupPartition& history, const Ledge
         incident.kind = CauseKind::kResultLost;
     } else if (*fate == TransactionFate::kAborted && of_offset == TransactionFate::kCommitted) {
         incident.kind = CauseKind::kTornTransaction;
-    } else if (*fate == TransactionFate::kAborted && of_offset == TransactionFate::kNone) {
+    } else if (*fate == TransactionFate::kAborted && of_offset == TransactionFate::kNone &&
+               incident.kind != CauseKind::kOutOfRange) {
         incident.kind = CauseKind::kResultAborted;
     }
 }

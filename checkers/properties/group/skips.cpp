@@ -100,15 +100,28 @@ private:
     /// then moves its own position back.
     const Stretch* after(std::size_t stretch, std::int64_t offset) const {
         const std::vector<Stretch>& all = history_.stretches;
-        if (stretch + 1 < all.size()) return &all[stretch + 1];
+        if (stretch + 1 < all.size()) return first_beyond(all[stretch + 1], offset);
         const ReadSpan& own = *all[stretch].read_span;
         if (own.over == kNoEvent) return nullptr;
         for (auto it = all.rbegin(); it != all.rend(); ++it) {
             const Stretch& each = *it;
             if (own.assigned < each.read_span->assigned)
-                return each.begin > offset ? &each : nullptr;
+                return each.begin > offset ? first_beyond(each, offset) : nullptr;
         }
         return nullptr;
+    }
+
+    /// Returns the stretch with which the consumer of `later` got beyond `offset`. Its later moves,
+    /// such as the seek after an aborted transaction, have not skipped that record.
+    const Stretch* first_beyond(const Stretch& later, std::int64_t offset) const {
+        const Stretch* first = &later;
+        for (const Stretch* each = first; each != history_.stretches.data();) {
+            --each;
+            if (each->read_span != later.read_span) continue;
+            if (each->begin <= offset) break;
+            first = each;
+        }
+        return first;
     }
 
     const state::WrittenBatches::Partition& log() const {

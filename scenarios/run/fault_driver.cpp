@@ -542,7 +542,7 @@ std::vector<RunError> FaultDriver::errors() const {
             status(static_cast<std::size_t>(course.number)).state != FaultStatus::State::kOver;
         const auto why =
             may_be_idle(*course.plan) || may_still_fire ? std::nullopt : why_idle(course);
-        if (!why) continue;
+        if (!why || !why_stuck(course).empty()) continue;
         const bool has_steps = began(course) && course.effect->left_undone;
         errors.push_back({.what = fmt::format("fault {} ({}) {}: {}", course.number + 1,
                                               name_of(course.plan->action),

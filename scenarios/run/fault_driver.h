@@ -131,6 +131,9 @@ public:
     /// contains only two kinds of faults. These are faults that are due but have no target, and
     /// faults that can no longer have an effect.
     std::vector<RunError> errors() const;
+    /// Returns an impact for each rolling restart that could never have finished. Such a restart is
+    /// not in errors().
+    std::vector<checkers::ImpactTotal> stuck() const;
     /// Returns a note for each random fault that had no effect. Unlike the faults in errors(), such
     /// a fault does not count as an error.
     std::vector<reports::IdleFault> idle() const;
@@ -199,6 +202,7 @@ private:
     void note_if_cut_short(const FaultProgress& course);
     std::string absent_client(const FaultProgress& course) const;
     std::optional<std::string> why_idle(const FaultProgress& course) const;
+    std::string why_stuck(const FaultProgress& course) const;
     std::string why_waiting(const FaultProgress& course) const;
     static bool began(const FaultProgress& course);
     static bool is_undo_in_doubt(const FaultProgress& course);

@@ -484,6 +484,7 @@ checkers::OutsideEvidence Run::evidence_so_far(bool is_complete,
     for (const RunError& each : errors) {
         if (each.kind == RunError::Kind::kIdleFault) outside.unknowns.push_back(each.what);
     }
+    if (faults_) outside.impacts = faults_->stuck();
     if (options_.external_clients) options_.external_clients->check_requests(outside);
     return outside;
 }

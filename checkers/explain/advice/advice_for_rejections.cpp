@@ -55,11 +55,17 @@ std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
     return static_cast<std::int64_t>(std::bit_ceil(needed));
 }
 
+/// The results of a pipeline are as large as its inputs.
+std::int64_t largest_value_of(const ProducerSetup& producer, const RunConfig& setup) {
+    if (!setup.consumer(producer.name)) return producer.largest_value;
+    return std::ranges::max(setup.producers, {}, &ProducerSetup::largest_value).largest_value;
+}
+
 void max_request_size(Situation& run) {
     for (const ProducerSetup* producer : run.producers(run.affected.too_large_to_send.producers)) {
         if (!run.has_error_by(producer->name, run.key)) continue;
         run.propose(producer->name, producer->max_request_size,
-                    size_for(producer->largest_value, producer->max_request_size));
+                    size_for(largest_value_of(*producer, run.setup), producer->max_request_size));
     }
 }
 
@@ -71,7 +77,7 @@ void max_message_bytes(Situation& run) {
     names.topics.insert(unsent.topics.begin(), unsent.topics.end());
     std::int64_t largest = 0;
     for (const ProducerSetup* producer : run.producers(names.producers))
-        largest = std::max<std::int64_t>(largest, producer->largest_value);
+        largest = std::max(largest, largest_value_of(*producer, run.setup));
     for (const TopicSetup* topic : run.topics(names.topics)) {
         std::int64_t limit = topic->max_message_bytes;
         // An operator may have changed the limit. It is 0 if its new value is not known.

@@ -87,6 +87,14 @@ void Disturbances::on_event(const Events& event) {
         return;
     }
     if (event.as<model::IsrCommitted>()) return on_isr_change(event.at);
+    if (const auto* disk = event.as<sim::DiskSaturated>()) {
+        return all_.push_back(
+            {{disk->since, disk->until}, event.id, "a saturated disk", Disturbance::kAllSteps});
+    }
+    if (const auto* link = event.as<sim::NetworkSaturated>()) {
+        return all_.push_back(
+            {{link->since, link->until}, event.id, "a saturated network", Disturbance::kAllSteps});
+    }
     if (event.as<sim::FrameCorrupted>()) {
         if (all_.empty() || all_.back().steps != Disturbance::kEndless)
             all_.push_back(
@@ -236,7 +244,12 @@ Allowance::Allowance(const Disturbances& disturbances, const RunConfig& setup, R
     }
     sim::stable_sort(timeouts_, {}, &Timeout::time);
     sim::Instant healed = sim::Instant::origin();
-    for (const Disturbance& each : disturbances.all()) {
+    // A saturation is reported only after it has lasted for a while.
+    auto in_order = sim::collect<const Disturbance*>(disturbances.all(),
+                                                     [](const Disturbance& each) { return &each; });
+    sim::stable_sort(in_order, {}, [](const Disturbance* each) { return each->span.from; });
+    for (const Disturbance* next : in_order) {
+        const Disturbance& each = *next;
         const auto is_hit = [&](const std::string& name) { return each.clients.contains(name); };
         if (!each.clients.empty() && std::ranges::none_of(processes, is_hit)) continue;
         if (role == Role::kNode && each.action.starts_with("alter_")) continue;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/outage_causes.h"
+#include "sim/disk/events.h"
 #include "sim/network/events.h"
 
 namespace assize::checkers {
@@ -34,13 +35,14 @@ public:
                 model::FaultEnded, model::BecameLeader, model::IsrCommitted,
                 model::IsrChangeReverted, model::ControllerActivated, model::LogDirectoryFailed,
                 model::QuotaCharged, model::ClientRejected, model::LoginFailed,
-                model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
+                model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan,
+                sim::DiskSaturated, sim::NetworkSaturated>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
     explicit Disturbances(const OutageEvidence& evidence) : evidence_(evidence) {}
 
     void on_event(const Events& event);
-    const std::vector<Disturbance>& all() const { return all_; }  // In chronological order.
+    const std::vector<Disturbance>& all() const { return all_; }  // In the order of their events.
 
 private:
     void on_fault(const model::FaultBegan& fault, const Events& event);

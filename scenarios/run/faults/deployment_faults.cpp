@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <memory>
 
 #include "scenarios/plan/quantity_text.h"
@@ -45,6 +46,7 @@ struct Roll {
     std::string previous = {};
     Step step = Step::kStop;
     std::function<void()> on_done = {};  // Ends the roll, or may add nodes to `waiting`.
+    std::map<std::string, std::string> held_up_by = {};  // See Effect::held_up_by.
 
     /// Returns the number of partitions whose ISR is missing `node`, or any replica if it is empty.
     std::int32_t under_replicated(const std::string& node) const {
@@ -104,7 +106,25 @@ struct Roll {
         }
         return 100_ms;
     }
+    void note_awaited_nodes() {
+        if (waiting.empty() || (step != Step::kStop && step != Step::kAwaitNode)) return;
+        for (const auto& partitions : {world.partitions(), world.internal_partitions()}) {
+            for (const model::TopicPartition& each : partitions) {
+                const auto* state = world.registration(each);
+                if (!state || plan.wait != fault::RollingRestart::Wait::kInSync) continue;
+                for (const model::BrokerId id :
+                     model::metadata::without(state->replicas, state->isr)) {
+                    held_up_by.try_emplace(world.name_of(id),
+                                           fmt::format("{} has a replica on {} that is not in sync",
+                                                       to_string(each), world.name_of(id)));
+                }
+            }
+        }
+        if (step == Step::kAwaitNode && !is_ready(waiting.back()))
+            held_up_by.try_emplace(waiting.back(), waiting.back() + " is not ready");
+    }
     void end() {
+        note_awaited_nodes();
         if (step == Step::kAwaitExit || step == Step::kStart) counts.bring_up(waiting.back());
         step = Step::kEnded;
     }
@@ -133,21 +153,22 @@ EffectResult make_effect(const fault::RollingRestart& plan, const FaultTools& to
     std::string wait = kConditions[static_cast<std::size_t>(plan.wait)];
     if (plan.pause > 0_s)
         wait += (wait.empty() ? "for " : ", and then for ") + to_words(plan.pause);
-    return Effect{
-        .targets = names,
-        .what = described(plan.release ? kUpgradeWords : kRollingRestartWords, in_words(names),
-                          wait, plan.release.value_or("")),
-        .act = [roll] { keep_rolling(roll); },
-        .revert = [roll] { roll->end(); },
-        .when_used_up = [roll](auto end) { roll->on_done = std::move(end); },
-        .left_undone =
-            [roll] {
-                return roll->waiting.empty()
-                           ? ""
-                           : fmt::format(
-                                 "its time (phases.faults or 'for') ended before {} was done",
-                                 roll->waiting.back());
-            }};
+    return Effect{.targets = names,
+                  .what = described(plan.release ? kUpgradeWords : kRollingRestartWords,
+                                    in_words(names), wait, plan.release.value_or("")),
+                  .act = [roll] { keep_rolling(roll); },
+                  .revert = [roll] { roll->end(); },
+                  .when_used_up = [roll](auto end) { roll->on_done = std::move(end); },
+                  .left_undone =
+                      [roll] {
+                          if (roll->waiting.empty()) return std::string();
+                          std::string text = fmt::format(
+                              "its time (phases.faults or 'for') ended before {} was done",
+                              roll->waiting.back());
+                          for (const auto& [node, clause] : roll->held_up_by) text += "; " + clause;
+                          return text;
+                      },
+                  .held_up_by = [roll] { return roll->held_up_by; }};
 }
 
 constexpr FaultWords kRestartWithWords{"restart $1 with$2", "other id",

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -90,6 +91,9 @@ struct Effect {
     /// For an action with several steps, says which steps are missing. The text is empty if none
     /// is.
     std::function<std::string()> left_undone = {};
+    /// For a rolling restart that has ended before its last step, returns the nodes for which it
+    /// was waiting, each with a clause such as "t-1 has a replica on broker-3 that is not in sync".
+    std::function<std::map<std::string, std::string>()> held_up_by = {};
     Names keys = {};  // The Kafka settings that the fault changes.
     /// If this function is set, the other members are not, and the fault has not begun. It returns
     /// the fault's effect once that occurs, and until then the reason why it has not.

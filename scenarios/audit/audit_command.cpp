@@ -8,6 +8,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/caveat_list.h"
 #include "reports/html/document_html.h"
 #include "reports/words/quoting.h"
 #include "scenarios/audit/live/read_cluster.h"
@@ -20,6 +21,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/permissions.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
@@ -46,12 +48,14 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     if (settings.seed.empty()) settings.seed = "1";
     HuntOptions hunt;
     if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
-    // Reject --runs 0 together with --fail-on or --junit. Otherwise a CI job would pass without
-    // testing anything.
-    const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
+    // Reject --runs 0 together with the options of a CI job, which would pass without testing
+    // anything.
+    const bool is_check =
+        !settings.fail_on.empty() || !settings.junit.empty() || !settings.caveats.denied.empty();
     if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
         return sim::Failure(
-            "--runs 0 requires --emit-scenario, and cannot be used with --fail-on or --junit");
+            "--runs 0 requires --emit-scenario, and cannot be used with --fail-on, --deny or "
+            "--junit");
     }
     audit::AuditOptions options{.seed = hunt.seed,
                                 .runs = hunt.limits.runs,
@@ -59,11 +63,18 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
                                 .workers = hunt.workers,
                                 .folder = settings.out,
                                 .program = "/proc/self/exe",
-                                .command = "assize audit"};
+                                .command = "assize audit",
+                                .policy = {.named = settings.caveats}};
+    for (const std::string& id : settings.caveats.denied) {
+        const checkers::CaveatInfo* caveat = checkers::find_caveat(id);
+        if (caveat && caveat->kind != checkers::CaveatKind::kKafkaBug)
+            return sim::Failure("--deny: an audit counts only effects and bugs of Kafka, not " +
+                                id);
+    }
     if (!settings.fail_on.empty()) {
         const auto impacts = audit::parse_impacts(settings.fail_on);
         if (!impacts) return sim::Failure("--fail-on: " + impacts.error());
-        options.fail_on = *impacts;
+        options.policy.fail_on = *impacts;
     }
     const auto add = [&](const char* option, const std::string& value) {
         if (!value.empty()) options.command += option + reports::for_shell(value);
@@ -74,6 +85,8 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     add(" --bootstrap-server ", settings.bootstrap_server);
     add(" --command-config ", settings.command_config);
     if (settings.brokers) add(" --brokers ", std::to_string(*settings.brokers));
+    add(" --fail-on ", settings.fail_on);
+    options.command += policy_options(settings.caveats, false);
     if (settings.out.empty()) {
         const std::filesystem::path first = settings.paths.empty() ? "cluster" : settings.paths[0];
         options.folder = "out/audit-" + first.stem().string();
@@ -133,16 +146,11 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     written = write_audit(*result, options.folder, junit);
     reports::Document document = audit_document(*result);
     if (written) document.code("Report", page);
-    const ExitCode code = exit_code_of_audit(*result);
-    if (options.fail_on.empty() && code == ExitCode::kHeld &&
-        document.tone() != reports::Tone::kGood)
-        document.paragraph(
-            "The exit code is 0. Use --fail-on to choose the impacts that make it 1.");
     print_document(document, common);
     if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     if (result->file_error) return print_error(ExitCode::kCannotWrite, *result->file_error);
-    return code;
+    return audit::wording::conclusion_of(*result).code;
 }
 
 /// Returns the path of an input file that the audit would overwrite, if there is such a file.
@@ -161,6 +169,15 @@ std::optional<std::string> overwritten_input(const AuditSettings& settings,
         }
     }
     return std::nullopt;
+}
+
+/// Returns true if writing `text` to the file would destroy something, such as the user's edits.
+bool has_other_text(const std::filesystem::path& path, const std::string& text) {
+    std::error_code missing;
+    if (!std::filesystem::is_regular_file(path, missing)) return false;
+    std::ifstream file(path);
+    const std::string present(std::istreambuf_iterator<char>(file), {});
+    return !present.empty() && present != text;
 }
 
 /// Removes the result files of an earlier audit. Otherwise, if the new audit stopped early, the
@@ -182,22 +199,6 @@ void remove_earlier_audit(const std::filesystem::path& folder, const std::string
 
 }  // namespace
 
-ExitCode exit_code_of_audit(const audit::AuditResult& result) {
-    using enum ExitCode;
-    bool is_affected = false, may_be_affected = false, has_gap = !result.topics_left_out.empty();
-    for (const audit::Row& row : result.rows) {
-        is_affected |= has_impact(row, result.fail_on);
-        may_be_affected |= may_have_impact(row, result.fail_on);
-        has_gap |= row.runs == 0 && row.not_applicable.empty();
-    }
-    has_gap |= std::ranges::any_of(result.deployment.assumed, &audit::Note::doubts_cluster);
-    // With --fail-on, a CI job must not pass if the simulation may differ from the input.
-    return exit_code_for({{true, result.broken_run ? result.broken_run->code : kHeld},
-                          {!result.is_completed, kInterrupted},
-                          {is_affected && result.is_completed, kViolated},
-                          {may_be_affected || (has_gap && !result.fail_on.empty()), kUndecided}});
-}
-
 ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
     const auto options = audit_options(settings);
     if (!options) return print_error(ExitCode::kUsage, options.error());
@@ -213,6 +214,10 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
     const auto cluster = small_cluster_of(*deployment);
     if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
     if (!settings.emit_scenario.empty()) {
+        if (has_other_text(settings.emit_scenario, cluster->file))
+            return print_error(
+                ExitCode::kCannotWrite,
+                settings.emit_scenario + " already exists; remove it, or name another file");
         const auto written = os::write_whole_file(settings.emit_scenario, cluster->file);
         if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     }

@@ -8,10 +8,6 @@
 
 namespace assize::scenarios {
 
-namespace audit {
-struct AuditResult;
-}
-
 /// The options of `assize audit` as the user wrote them. An empty string selects the default.
 struct AuditSettings : HuntSettings {
     std::string bootstrap_server;
@@ -20,9 +16,6 @@ struct AuditSettings : HuntSettings {
     std::string fail_on;
     std::string emit_scenario;
 };
-
-/// Returns the exit code of an audit whose reports have been written.
-ExitCode exit_code_of_audit(const audit::AuditResult& result);
 
 /// Reads the configuration, audits it, and writes and prints the reports.
 ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common);

@@ -9,6 +9,8 @@
 #include <tuple>
 #include <vector>
 
+#include "checkers/core/caveat_info.h"
+#include "checkers/core/effect_names.h"
 #include "scenarios/audit/deployment.h"
 #include "scenarios/run/exit_code.h"
 #include "sim/sentence.h"
@@ -27,11 +29,12 @@ enum class ImpactKind : std::uint8_t {
     kWriteOutage,
     kReadOutage,
     kFailedSends,  // A producer returned an error to its application.
+    kTorn,         // A transaction took effect only in part, or a consumer got aborted records.
 };
-inline constexpr std::array kAllImpacts{ImpactKind::kLost,       ImpactKind::kNotRecovered,
-                                        ImpactKind::kDuplicated, ImpactKind::kReordered,
-                                        ImpactKind::kSkipped,    ImpactKind::kWriteOutage,
-                                        ImpactKind::kReadOutage, ImpactKind::kFailedSends};
+inline constexpr std::array kAllImpacts{
+    ImpactKind::kLost,       ImpactKind::kNotRecovered, ImpactKind::kDuplicated,
+    ImpactKind::kReordered,  ImpactKind::kSkipped,      ImpactKind::kWriteOutage,
+    ImpactKind::kReadOutage, ImpactKind::kFailedSends,  ImpactKind::kTorn};
 
 /// One value for each column of the table.
 template <class T>
@@ -46,7 +49,8 @@ struct ByImpact {
 /// Returns true if the impact affects records, as a loss or a duplicate does. The audit can rule
 /// out such an impact only by reading the records of the run.
 constexpr bool affects_records(ImpactKind impact) {
-    return impact != ImpactKind::kNotRecovered && impact < ImpactKind::kWriteOutage;
+    return impact == ImpactKind::kTorn ||
+           (impact != ImpactKind::kNotRecovered && impact < ImpactKind::kWriteOutage);
 }
 /// An outage counts as an impact only if it lasts longer than this. With Kafka's default timeouts,
 /// an ordinary failover ends sooner. The slowest case is a consumer's session timeout of 45 s,
@@ -82,6 +86,7 @@ enum class Concern : std::uint8_t {
     /// The fault hit all replicas of a cluster that has SmallCluster::has_safe_settings.
     kBeyondReplication,
     kRedelivery,  // A group processed records again, as at-least-once delivery allows.
+    kAllowed,     // --allow accepts an impact that would be kRisk or kAssumedClient.
 };
 
 /// A cell of the audit's table. It describes one kind of impact caused by one kind of fault.
@@ -143,7 +148,7 @@ struct Row {
 /// more common faults. Among the impacts, duplicates come last, because most applications must
 /// tolerate them anyway.
 inline std::tuple<Concern, Frequency, int> urgency_of(const Row& row, ImpactKind impact) {
-    constexpr ByImpact<int> kRankByImpact{{0, 1, 7, 6, 2, 3, 4, 5}};
+    constexpr ByImpact<int> kRankByImpact{{0, 1, 8, 7, 2, 4, 5, 6, 3}};
     return {row.cells[impact].concern, row.frequency, kRankByImpact[impact]};
 }
 
@@ -164,6 +169,19 @@ struct KnownBug {
     std::string plan = {};
 };
 
+/// The user's changes to the rule that decides the result of an audit.
+struct AuditPolicy {
+    /// The impacts that --fail-on names. They fail the audit, unless they are beyond replication.
+    std::set<ImpactKind> fail_on = {};
+    checkers::CaveatPolicy named = {};  // The arguments of --allow and --deny.
+
+    bool allows(ImpactKind impact) const;
+    bool fails(const Row& row, ImpactKind impact) const;
+    /// Returns true if the row has unchecked records, which may hide an impact that is not allowed.
+    bool doubts(const Row& row) const;
+    bool allows_unchecked() const { return named.allowed.contains(checkers::kUnchecked); }
+};
+
 struct AuditResult {
     /// The audited deployment. Its notes include the notes about the simulation, and are sorted
     /// with the most important first.
@@ -179,8 +197,8 @@ struct AuditResult {
     std::vector<std::string> topics_left_out = {};
     /// Set if a plan could not be written because the disk was full.
     std::optional<std::string> file_error = std::nullopt;
-    bool is_completed = false;          // False while the audit runs, and after it was interrupted.
-    std::set<ImpactKind> fail_on = {};  // The impacts that --fail-on names.
+    bool is_completed = false;  // False while the audit runs, and after it was interrupted.
+    AuditPolicy policy = {};
     std::optional<BrokenRun> broken_run = std::nullopt;
 };
 

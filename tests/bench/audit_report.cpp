@@ -70,7 +70,7 @@ std::optional<Figures> timed_audit(int brokers, int topics, const std::string& l
             figures["first_table_s"] = seconds();
         }
     }
-    if (audit.exit_status() != 0) return std::nullopt;
+    if (audit.exit_status() > 2) return std::nullopt;
     figures["total_s"] = seconds();
     figures["runs_per_row"] = fewest_runs_in(output);
     return figures;

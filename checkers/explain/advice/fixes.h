@@ -14,7 +14,7 @@ namespace assize::checkers {
 namespace prevents {
 inline constexpr unsigned kNothing = 0, kLoss = 1, kNoRecovery = 2, kDuplicates = 4,
                           kReordering = 8, kSkips = 16, kWriteOutage = 32, kReadOutage = 64,
-                          kFailedSends = 128;
+                          kFailedSends = 128, kTorn = 256;
 inline constexpr unsigned kOutages = kWriteOutage | kReadOutage | kFailedSends, kAll = ~0U;
 }  // namespace prevents
 

@@ -20,7 +20,7 @@ jobs:
           # With --runs and without --budget, the result is the same on every machine.
           arguments: >
             kafka/server.properties kafka/producer.properties --runs 20
-            --fail-on lost,skipped --junit out/audit.xml
+            --junit out/audit.xml
       - uses: actions/upload-artifact@v4
         if: always()
         with:

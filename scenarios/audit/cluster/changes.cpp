@@ -96,7 +96,7 @@ using FixIf = KnownFix::If;
 constexpr unsigned bit_of(ImpactKind impact) {
     return 1U << static_cast<unsigned>(impact);
 }
-static_assert(bit_of(ImpactKind::kFailedSends) == prevents::kFailedSends);
+static_assert(bit_of(ImpactKind::kTorn) == prevents::kTorn);
 
 const std::span<const KnownFix> kKnownFixes = checkers::fixes();
 

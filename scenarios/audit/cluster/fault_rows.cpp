@@ -482,7 +482,7 @@ Concern concern_of(const SmallCluster& cluster, std::string_view fault, ImpactKi
     // the nodes loses their records or stops them, the cluster is therefore responsible.
     std::optional<Scope> client;
     if ((hits_consumer && impact == ImpactKind::kReadOutage) || is_redelivery ||
-        impact == ImpactKind::kSkipped)
+        impact == ImpactKind::kSkipped || impact == ImpactKind::kTorn)
         client = Scope::kConsumer;
     if (impact == ImpactKind::kFailedSends) client = Scope::kProducer;
     return client && !cluster.given_clients.contains(*client) ? Concern::kAssumedClient

@@ -72,6 +72,7 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
             with_concern(Concern::kBeyondReplication), " does not count as a risk");
     add("Some impacts of ", with_concern(Concern::kAssumedClient),
         " depend on a client that the audit assumed. Add the files of your clients to test them");
+    add("--allow accepts impacts of ", with_concern(Concern::kAllowed));
     return sentences;
 }
 
@@ -98,6 +99,21 @@ Phrases doubts_about(const AuditResult& result) {
     }
     if (!result.known_bugs.empty()) doubts.push_back("Some runs triggered a bug.");
     return doubts;
+}
+
+/// Returns true if one of doubts_about() is not accepted by --allow.
+bool is_in_doubt(const AuditResult& result) {
+    const AuditPolicy& policy = result.policy;
+    const auto is_open = [&](const Row& row) {
+        return policy.doubts(row) || (row.runs == 0 && row.not_applicable.empty());
+    };
+    const auto is_allowed = [&](const KnownBug& bug) {
+        return policy.named.allowed.contains(bug.caveat);
+    };
+    return std::ranges::any_of(result.rows, is_open) ||
+           std::ranges::any_of(result.deployment.assumed, &Note::doubts_cluster) ||
+           (!result.topics_left_out.empty() && !policy.allows_unchecked()) ||
+           !std::ranges::all_of(result.known_bugs, is_allowed);
 }
 
 /// Returns a sentence such as "The cluster survives 16 of 17 faults, such as one crash".
@@ -134,30 +150,35 @@ std::string survived_faults(const AuditResult& result) {
                                     : "");
 }
 
-/// Returns the tone, the label and the sentence of the result line.
+/// Returns the exit code of a completed audit, and the result line.
 Conclusion result_line(const AuditResult& result, const std::vector<CellPosition>& places) {
     using enum reports::Tone;
-    if (result.broken_run)
-        return {kBad, "INTERNAL ERROR", "Assize failed in a run: " + result.broken_run->message};
+    using enum ExitCode;
+    if (const auto& broken = result.broken_run)
+        return {broken->code, kBad, "INTERNAL ERROR", "Assize failed in a run: " + broken->message};
     const auto starts_with = [&](Concern concern) {
         return !places.empty() && places.front().cell().concern == concern;
     };
-    if (starts_with(Concern::kRisk)) {
-        return {std::ranges::any_of(places, &CellPosition::is_severe) ? kBad : kUnsure, "AT RISK",
-                impact_kind_sentence(result, places.front())};
-    }
+    if (starts_with(Concern::kRisk))
+        return {kViolated, kBad, "AT RISK", impact_kind_sentence(result, places.front())};
+    const AuditPolicy& policy = result.policy;
     for (const CellPosition place : places) {
-        if (!result.fail_on.contains(place.impact)) continue;
-        return {kBad, "FAILED",
-                fmt::format("--fail-on forbids the {} after {}", kImpactNames[place.impact].noun,
-                            place.row->fault)};
+        if (!policy.fails(*place.row, place.impact)) continue;
+        const ImpactNames& names = kImpactNames[place.impact];
+        return {kViolated, kBad, "FAILED",
+                fmt::format("{} forbids the {} after {}",
+                            policy.named.denied.contains(names.effect) ? "--deny" : "--fail-on",
+                            names.noun, place.row->fault)};
+    }
+    for (const KnownBug& bug : result.known_bugs) {
+        if (policy.named.denied.contains(bug.caveat))
+            return {kViolated, kBad, "FAILED", "--deny forbids the bug " + bug.caveat};
     }
     if (std::ranges::none_of(result.rows, &Row::runs))
-        return {kUnsure, "UNDECIDED", "No run ended with a verdict"};
-    if (!result.is_completed || starts_with(Concern::kAssumedClient) ||
-        !doubts_about(result).empty())
-        return {kUnsure, "UNDECIDED", survival_sentence(result)};
-    return {kGood, "PASSED", survival_sentence(result)};
+        return {kUndecided, kUnsure, "UNDECIDED", "No run ended with a verdict"};
+    if (!result.is_completed || starts_with(Concern::kAssumedClient) || is_in_doubt(result))
+        return {kUndecided, kUnsure, "UNDECIDED", survival_sentence(result)};
+    return {kHeld, kGood, "PASSED", survival_sentence(result)};
 }
 
 }  // namespace
@@ -172,8 +193,10 @@ bool is_survived(const Row& row) {
 Conclusion conclusion_of(const AuditResult& result) {
     const std::vector<CellPosition> places = affected_places(result);
     Conclusion conclusion = result_line(result, places);
-    if (!result.is_completed)
+    if (!result.is_completed) {
         conclusion.sentence = "The audit has not completed. So far: " + conclusion.sentence;
+        if (!result.broken_run) conclusion.code = ExitCode::kInterrupted;
+    }
     Phrases details = other_impact(result, places);
     // The result line reports the internal error, so the first risk needs its own sentence.
     if (result.broken_run && !places.empty() && places.front().cell().concern == Concern::kRisk)

@@ -75,8 +75,10 @@ public:
 
     void add_table() {
         Document::Row headings{"fault"};
-        for (const auto& names : wording::kImpactNames.values)
-            headings.emplace_back(std::string(names.heading));
+        for (const ImpactKind impact : kAllImpacts) {
+            if (is_shown(impact))
+                headings.emplace_back(std::string(wording::kImpactNames[impact].heading));
+        }
         if (!advice_.empty()) headings.emplace_back("fix");
         std::vector<Document::Row> rows;
         std::vector<std::string> impossible;
@@ -170,11 +172,18 @@ private:
         return advice.fix ? fmt::format("Fix {}: {}", advice.number, advice.title) : advice.title;
     }
 
+    /// Most clusters have no transactions, and the table has little room.
+    bool is_shown(ImpactKind impact) const {
+        const auto has_it = [&](const Row& row) { return row.cells[impact].runs > 0; };
+        return impact != ImpactKind::kTorn || std::ranges::any_of(result_.rows, has_it);
+    }
+
     Document::Row cells_of(const Row& row) const {
         if (const std::string why = wording::why_empty(row); !why.empty()) return {row.fault, why};
         Document::Row cells{row.fault};
         std::set<std::string> fixes;
         for (const ImpactKind impact : kAllImpacts) {
+            if (!is_shown(impact)) continue;
             const wording::CellPosition place{&row, impact};
             Document::Cell& cell = cells.emplace_back(cell_text(place));
             if (place.is_unknown()) cell.tone = Tone::kUnsure;

@@ -88,18 +88,17 @@ struct AuditJson {
     }
 
     static Json of(const Cell& cell) {
-        return {
-            {"runs", cell.runs},
-            {"groups", cell.groups},
-            {"concern",
-             name_of(cell.concern, {"risk", "assumed-client", "beyond-replication", "redelivery"})},
-            {"cause", cell.cause},
-            {"plan", or_null(cell.plan)},
-            {"timeline", or_null(cell.timeline)},
-            {"report", or_null(cell.report)},
-            {"remedy",
-             name_of(cell.fix_status, {"not-needed", "found", "none", "out-of-time", "conflict"})},
-            {"fix", cell.fix ? of(*cell.fix) : Json()}};
+        return {{"runs", cell.runs},
+                {"groups", cell.groups},
+                {"concern", name_of(cell.concern, {"risk", "assumed-client", "beyond-replication",
+                                                   "redelivery", "allowed"})},
+                {"cause", cell.cause},
+                {"plan", or_null(cell.plan)},
+                {"timeline", or_null(cell.timeline)},
+                {"report", or_null(cell.report)},
+                {"remedy", name_of(cell.fix_status,
+                                   {"not-needed", "found", "none", "out-of-time", "conflict"})},
+                {"fix", cell.fix ? of(*cell.fix) : Json()}};
     }
 
     static Json of(const Row& row) {
@@ -160,6 +159,7 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
     const Json json{{"schema", 1},
                     {"git", git},
                     {"completed", result.is_completed},
+                    {"exit_code", static_cast<int>(conclusion.code)},
                     {"label", conclusion.label},
                     {"answer", conclusion.sentence},
                     {"read", read},

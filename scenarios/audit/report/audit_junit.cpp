@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "reports/words/sentences.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
@@ -28,7 +30,7 @@ std::string junit_body(const AuditResult& result, wording::CellPosition place,
 }  // namespace
 
 std::string audit_junit(const AuditResult& result, const std::string& git) {
-    const std::set<ImpactKind>& fail_on = result.fail_on;
+    const AuditPolicy& policy = result.policy;
     JunitSuite suite{"assize.audit",
                      {{"git", git},
                       {"reproduce", result.reproduce},
@@ -38,11 +40,13 @@ std::string audit_junit(const AuditResult& result, const std::string& git) {
     const std::vector<wording::Advice> advice = wording::advice_of(result);
     for (const Row& row : result.rows) {
         auto& outcomes = suite.cases.emplace_back(JunitCase{row.fault}).outcomes;
-        if (!has_impact(row, fail_on) && may_have_impact(row, fail_on)) {
+        const auto fails = [&](ImpactKind impact) { return policy.fails(row, impact); };
+        const bool has_failed = std::ranges::any_of(kAllImpacts, fails);
+        if (!has_failed && policy.doubts(row)) {
             outcomes.push_back({"error", row.why_unchecked, "unchecked"});
         } else if (row.runs == 0) {
             outcomes.push_back({"skipped", wording::why_empty(row)});
-        } else if (!has_impact(row, fail_on) && !result.is_completed) {
+        } else if (!has_failed && !result.is_completed) {
             outcomes.push_back({"skipped", incomplete});
         }
         std::string tolerated;
@@ -50,7 +54,7 @@ std::string audit_junit(const AuditResult& result, const std::string& git) {
             const wording::CellPosition place{&row, impact};
             if (place.cell().runs == 0) continue;
             const std::string body = junit_body(result, place, *advice_for(advice, place));
-            if (fail_on.contains(impact)) {
+            if (fails(impact)) {
                 outcomes.push_back({"failure", impact_kind_sentence(result, place),
                                     std::string(wording::kImpactNames[impact].option), body});
             } else {
@@ -64,6 +68,14 @@ std::string audit_junit(const AuditResult& result, const std::string& git) {
         suite.cases.emplace_back(JunitCase{"other-topics"})
             .outcomes.push_back({"skipped", "not simulated: " + topics});
     }
+    for (const KnownBug& bug : result.known_bugs) {
+        if (policy.named.denied.contains(bug.caveat))
+            suite.cases.push_back({bug.caveat, {{"failure", wording::bug_sentence(bug)}}});
+    }
+    if (const auto conclusion = wording::conclusion_of(result);
+        conclusion.code == ExitCode::kUndecided)
+        suite.cases.push_back(
+            {"undecided", {{"error", conclusion.sentence + ". " + conclusion.detail}}});
     if (!result.is_completed) suite.cases.push_back({"audit", {{"error", incomplete}}});
     if (result.broken_run)
         suite.cases.push_back({"internal-error", {{"error", result.broken_run->message}}});

@@ -17,11 +17,6 @@ namespace assize::scenarios::audit {
 /// Parses a list of impacts such as "lost,duplicated,write-outage". "any" means all impacts.
 /// Fails: a name is unknown. The error message gives this name and lists the valid names.
 sim::Result<std::set<ImpactKind>, std::string> parse_impacts(std::string_view names);
-/// Returns true if a run of `row` had one of `impacts`.
-bool has_impact(const Row& row, const std::set<ImpactKind>& impacts);
-/// Returns true if `row` may have one of `impacts` without the audit noticing, because some records
-/// were not checked.
-bool may_have_impact(const Row& row, const std::set<ImpactKind>& impacts);
 
 /// The files of the example runs. Only audit.html shows them.
 struct ExampleFiles {
@@ -39,9 +34,9 @@ reports::Document input_document(const AuditResult& result, std::string sentence
 
 /// Returns audit.json. `git` is the revision of the program.
 std::string audit_json(const AuditResult& result, const std::string& git);
-/// Returns a JUnit file with one test case for each row. A test case is a failure if the row has an
-/// impact in `result.fail_on`. It is an error if the audit could not tell whether the row has such
-/// an impact. An incomplete audit and a broken run each add one error.
+/// Returns a JUnit file with one test case for each row. A test case is a failure if an impact of
+/// the row fails the audit, and an error if its records could not be checked. An incomplete audit,
+/// an undecided audit and a broken run each add one error, and a denied bug adds a failure.
 std::string audit_junit(const AuditResult& result, const std::string& git);
 
 }  // namespace assize::scenarios::audit

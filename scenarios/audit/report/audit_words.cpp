@@ -376,11 +376,15 @@ sim::Result<std::set<ImpactKind>, std::string> parse_impacts(std::string_view na
         const std::string_view name = names.substr(from, names.find(',', from) - from);
         from += name.size() + 1;
         std::string known;
+        // Conflicting offsets are the only wrong results of an audit, and count as a wrong order.
+        const std::string_view effect =
+            name == checkers::effect::kWrong ? checkers::effect::kReordered : name;
         bool is_known = false;
         for (const ImpactKind impact : kAllImpacts) {
             const std::string_view option = wording::kImpactNames[impact].option;
             known += fmt::format("{}, ", option);
-            if (name != option && name != "any") continue;
+            if (name != option && effect != wording::kImpactNames[impact].effect && name != "any")
+                continue;
             impacts.insert(impact);
             is_known = true;
         }
@@ -392,15 +396,25 @@ sim::Result<std::set<ImpactKind>, std::string> parse_impacts(std::string_view na
     return impacts;
 }
 
-bool may_have_impact(const Row& row, const std::set<ImpactKind>& impacts) {
-    return std::ranges::any_of(impacts, [&](ImpactKind impact) {
-        return wording::CellPosition{&row, impact}.is_unknown();
-    });
+bool AuditPolicy::allows(ImpactKind impact) const {
+    const auto has = [&](std::string_view name) { return named.allowed.contains(name); };
+    const std::string_view effect = wording::kImpactNames[impact].effect;
+    if (fail_on.contains(impact) || named.denied.contains(effect)) return false;
+    // Whoever accepts all the effects that fail a run also accepts the milder ones.
+    return has(effect) || std::ranges::all_of(checkers::kUnsafeEffects, has);
 }
 
-bool has_impact(const Row& row, const std::set<ImpactKind>& impacts) {
-    return std::ranges::any_of(impacts,
-                               [&](ImpactKind impact) { return row.cells[impact].runs > 0; });
+bool AuditPolicy::fails(const Row& row, ImpactKind impact) const {
+    const Cell& cell = row.cells[impact];
+    return cell.runs > 0 &&
+           (cell.concern == Concern::kRisk ||
+            named.denied.contains(wording::kImpactNames[impact].effect) ||
+            (fail_on.contains(impact) && cell.concern != Concern::kBeyondReplication));
+}
+
+bool AuditPolicy::doubts(const Row& row) const {
+    const auto matters = [&](ImpactKind each) { return affects_records(each) && !allows(each); };
+    return row.unchecked > 0 && !allows_unchecked() && std::ranges::any_of(kAllImpacts, matters);
 }
 
 }  // namespace assize::scenarios::audit

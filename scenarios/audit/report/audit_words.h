@@ -12,7 +12,8 @@
 namespace assize::scenarios::audit::wording {
 
 struct ImpactNames {
-    std::string_view option;   // The name that --fail-on accepts.
+    std::string_view option;   // The name in audit.json and in the JUnit file.
+    std::string_view effect;   // The name for --allow and --deny. --fail-on accepts both names.
     std::string_view heading;  // The column heading in the table.
     /// The verb phrase for the impact. A sentence consists of Row::subject, this phrase, and the
     /// affected topics.
@@ -21,14 +22,16 @@ struct ImpactNames {
 };
 
 inline constexpr ByImpact<ImpactNames> kImpactNames{{{
-    {"lost", "lost", "loses acknowledged records", "lost records"},
-    {"not-recovered", "stuck", "leaves a cluster that does not recover", "a failure to recover"},
-    {"duplicated", "duplicated", "duplicates records", "duplicates"},
-    {"reordered", "wrong order", "reorders records", "reordering"},
-    {"skipped", "skipped", "makes consumers skip records", "skipped records"},
-    {"write-outage", "write outage", "stops the producers", "write outages"},
-    {"read-outage", "read outage", "stops the consumers", "read outages"},
-    {"failed-sends", "failed sends", "causes failed sends", "failed sends"},
+    {"lost", "lost", "lost", "loses acknowledged records", "lost records"},
+    {"not-recovered", "stuck", "stuck", "leaves a cluster that does not recover",
+     "a failure to recover"},
+    {"duplicated", "duplicated", "duplicated", "duplicates records", "duplicates"},
+    {"reordered", "reordered", "wrong order", "reorders records", "reordering"},
+    {"skipped", "skipped", "skipped", "makes consumers skip records", "skipped records"},
+    {"write-outage", "outage", "write outage", "stops the producers", "write outages"},
+    {"read-outage", "outage", "read outage", "stops the consumers", "read outages"},
+    {"failed-sends", "failed-sends", "failed sends", "causes failed sends", "failed sends"},
+    {"torn", "torn", "torn", "tears transactions or exposes aborted records", "torn transactions"},
 }}};
 
 /// Identifies a cell of the audit's table by its row (a fault) and its column (an impact).
@@ -47,7 +50,8 @@ struct CellPosition {
     }
     /// Returns true if the impact is a risk to the data, and not only to the availability.
     bool is_severe() const {
-        return cell().concern == Concern::kRisk && impact < ImpactKind::kWriteOutage;
+        return cell().concern == Concern::kRisk &&
+               (affects_records(impact) || impact == ImpactKind::kNotRecovered);
     }
 };
 
@@ -70,6 +74,7 @@ struct Advice {
 };
 
 struct Conclusion {
+    ExitCode code;  // The exit code of the audit, if its files can be written.
     reports::Tone tone;
     std::string label;     // For example, "AT RISK".
     std::string sentence;  // For example, "One lost disk loses acknowledged records of 14 topics".
@@ -90,6 +95,7 @@ std::string orchestration_text(const Orchestration& brokers);
 bool is_survived(const Row& row);
 /// Returns the cells that have an impact, most urgent first.
 std::vector<CellPosition> affected_places(const AuditResult& result);
+/// Decides the result of the audit. The exit code and all reports are derived from it.
 Conclusion conclusion_of(const AuditResult& result);
 /// Returns a sentence such as "One crash duplicates records of 2 topics".
 /// Requires: at least one run had the cell's impact.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "scenarios/audit/report/audit_words.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/shrink/shrink.h"
@@ -24,6 +25,20 @@ std::size_t clearest_run(const std::vector<const ImpactColumns*>& runs, ImpactKi
         return weight;
     };
     return static_cast<std::size_t>(std::ranges::min_element(runs, {}, distraction) - runs.begin());
+}
+
+/// Makes a run of `plan` fail if it has one of the impacts, which are in the order of kAllImpacts.
+void forbid(const std::vector<ImpactKind>& impacts, Plan& plan) {
+    using enum ImpactKind;
+    using checkers::Measure;
+    for (const ImpactKind impact : impacts) {
+        if (impact == kDuplicated || impact == kReordered || impact == kFailedSends)
+            plan.policy.denied.emplace(wording::kImpactNames[impact].effect);
+        if (impact != kWriteOutage && impact != kReadOutage) continue;
+        plan.limits.push_back(
+            {impact == kWriteOutage ? Measure::kWriteOutage : Measure::kReadOutage,
+             checkers::ServiceLimit::Unit::kNanoseconds, kLongestFailover.nanoseconds()});
+    }
 }
 
 }  // namespace
@@ -92,6 +107,7 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
 
     const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
     const std::string path = run.string() + ".toml";
+    forbid(example.impacts, plan);
     TRY(write_plan(path, plan, result_));
     std::map<ImpactKind, Cell*> cells;
     for (const ImpactKind impact : example.impacts) {

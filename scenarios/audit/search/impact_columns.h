@@ -26,6 +26,7 @@ inline constexpr RecordImpact kRecordImpacts[] = {
     {ImpactKind::kDuplicated, checkers::Impact::kRepeated, "duplicated"},
     {ImpactKind::kReordered, checkers::Impact::kReordered, "reordered"},
     {ImpactKind::kSkipped, checkers::Impact::kSkipped, "skipped"},
+    {ImpactKind::kTorn, checkers::Impact::kTorn, "torn"},
 };
 
 /// The impacts of one run, arranged by the columns of the audit's table.

@@ -22,7 +22,10 @@ class RowRuns {
 public:
     /// The value of Job::cluster for the user's cluster without any changes.
     static constexpr std::size_t kUnchanged = 0;
-    static inline const AttemptLimits kLimits{.judged = Judged::kAll};
+    /// The audit counts the effects itself, so the failures of its runs are only violations.
+    static inline const AttemptLimits kLimits{
+        .judged = Judged::kAll,
+        .caveats = {.allowed = {"lost", "skipped", "torn", "wrong", "stuck", "failed-sends"}}};
 
     struct Job {
         std::size_t cluster;

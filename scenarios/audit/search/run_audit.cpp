@@ -38,7 +38,7 @@ public:
           result_(result_before_runs(deployment, cluster)),
           runs_(deployment, cluster, options.seed, options.workers),
           fixes_(runs_) {
-        result_.fail_on = options.fail_on;
+        result_.policy = options.policy;
     }
 
     sim::Result<AuditResult, std::string> go();
@@ -115,6 +115,8 @@ void Auditor::count_runs() {
         for (const ImpactKind impact : kAllImpacts) {
             Cell& cell = row.cells[impact] = {};
             cell.concern = concern_of(runs_.cluster(), row.fault, impact, duplicates);
+            if (cell.concern <= Concern::kAssumedClient && options_.policy.allows(impact))
+                cell.concern = Concern::kAllowed;
             std::set<std::string> topics;
             for (const ImpactColumns* run : runs) {
                 const ImpactColumns::Column& found = run->columns[impact];

@@ -30,7 +30,7 @@ struct AuditOptions {
     std::string program = {};
     /// The first words of the command that repeats the audit, such as "assize audit FILE".
     std::string command = {};
-    std::set<ImpactKind> fail_on = {};
+    AuditPolicy policy = {};
     std::function<bool()> interrupted = {};
     /// Called at least ten times a second, with the current step and the number of runs so far.
     std::function<void(const std::string& step, std::size_t runs)> on_progress = {};

@@ -1,5 +1,6 @@
 #include "scenarios/audit/audit_command.h"
 #include "scenarios/cli/command.h"
+#include "scenarios/cli/shared_options.h"
 #include "scenarios/plan/permissions.h"
 
 namespace assize::scenarios {
@@ -37,9 +38,10 @@ void add_audit(Command& command) {
     add("-j,--jobs", options.workers, "The number of parallel runs (default: one for each core)",
         "N");
     add("--fail-on", options.fail_on,
-        "Exit with code 1 if a run has one of these impacts: lost, not-recovered, duplicated, "
-        "reordered, skipped, write-outage, read-outage, failed-sends, or any",
+        "Also fail for these impacts where they are no risk: lost, stuck, duplicated, reordered, "
+        "skipped, torn, wrong, outage, write-outage, read-outage, failed-sends, or any",
         "LIST");
+    add_caveat_policy(command, options.caveats);
     add("--out", options.out, "The folder for the results (default: out/audit-FILE)", "DIR");
     add("--junit", options.junit, "Also write the results as JUnit XML", "FILE");
     add("--emit-scenario", options.emit_scenario,

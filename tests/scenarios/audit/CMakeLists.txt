@@ -12,6 +12,8 @@ assize_script_test(audit_of_the_unknown SCRIPT unknown_test.py LABEL cli ARGUMEN
                         "*.test_new_topics_are_audited_*"
                         "*.test_the_edits_of_all_*"
                         "*.test_writes_that_stop_*")
+assize_script_test(audit_exit_codes SCRIPT exit_code_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize> SLOW "Larger.*" "*.test_a_consumer_that_*")
 assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS

@@ -13,8 +13,8 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 from pathlib import Path
 
-from audits import (BAD_INPUT, FILES, HELD, LONG_FAULTS, RUNS, SHORT_FAULTS, USAGE, VIOLATED, Audit,
-                    Folder)
+from audits import (BAD_INPUT, CANNOT_WRITE, FILES, HELD, LONG_FAULTS, RUNS, SHORT_FAULTS, USAGE,
+                    VIOLATED, Audit, Folder)
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
@@ -28,8 +28,8 @@ FAULTS = {"crash", "power-loss", "disk-loss", "disk-full", "pause", "isolation",
 
 @functools.cache
 def audit_of(name: str) -> Audit:
-    return Folder(PROGRAM, FILES / name).audit(name, "--fail-on", "lost", "--junit", "junit.xml",
-                                               "--emit-scenario", "cluster.toml", seed=SEEDS[name])
+    return Folder(PROGRAM, FILES / name).audit(name, "--junit", "junit.xml", "--emit-scenario",
+                                               "cluster.toml", seed=SEEDS[name])
 
 
 def changes(audit: Audit, fault: str, harm: str) -> dict:
@@ -40,6 +40,7 @@ def harms_of(verdict: dict) -> set[str]:
     """Returns the columns in which a run with this verdict.json counts."""
     account = verdict["account"]
     counts = {harm: account[harm] for harm in ("lost", "reordered", "skipped")}
+    counts["torn"] = "torn" in verdict["effects"]
     counts["duplicated"] = account["repeated"] + sum(
         topic["processed_twice"] for topic in account["topics"])
     for side in ("write", "read"):
@@ -67,7 +68,7 @@ class Answers(unittest.TestCase):
 
     def test_without_retries_a_rolling_restart_makes_sends_fail(self):
         files = [str(FILES / name) for name in ("sound.properties", "no_retries.properties")]
-        audit = Folder(PROGRAM).audit(*files, "--fail-on=failed-sends", seed=LONG_FAULTS, runs=1)
+        audit = Folder(PROGRAM).audit(*files, seed=LONG_FAULTS, runs=1)
         self.assertRegex(audit.done.stdout, "^AT RISK: A rolling restart causes failed sends")
         self.assertIn("Fix 1: Use retries=2147483647 (now 0)", audit.done.stdout)
         self.assertIn("retries=0", audit.cells["rolling-restart", "failed-sends"]["cause"])
@@ -143,6 +144,8 @@ class EveryFile(unittest.TestCase):
                 done = audit.folder.assize("replay", plan, "--json")
                 expected = {harm for (_, harm), cell in audit.cells.items() if cell["plan"] == plan}
                 self.assertLessEqual(expected, harms_of(json.loads(done.stdout)), plan)
+                self.assertEqual(done.returncode, VIOLATED, plan)
+                self.assertNotIn('"violated"', (audit.folder.path / plan).read_text())
         self.each(check)
 
     def test_the_emitted_scenario_runs_without_harm(self):
@@ -184,14 +187,15 @@ class EveryFile(unittest.TestCase):
                 self.assertIsInstance(row["fix"], (dict, type(None)))
         self.each(check)
 
-    def test_junit_and_the_exit_code_fail_by_the_named_harm_only(self):
+    def test_junit_and_the_exit_code_fail_by_the_risks_only(self):
         def check(_: str, audit: Audit):
             self.assertEqual(audit.done.returncode, VIOLATED)
             cases = list(ElementTree.parse(audit.folder.path / "junit.xml").iter("testcase"))
             self.assertEqual(
                 [(case.get("name"), [each.get("type") for each in case.iter("failure")],
                   case.find("skipped") is not None) for case in cases],
-                [(fault, ["lost"] * (row["lost"] > 0), row["runs"] == 0)
+                [(fault, [harm for harm, cell in row["harms"].items() if cell["concern"] == "risk"],
+                  row["runs"] == 0)
                  for fault, row in audit.rows.items()])
         self.each(check)
 
@@ -206,12 +210,12 @@ class Command(unittest.TestCase):
         self.assertEqual([file for file in written if b"placeholder-" in file.read_bytes()], [])
         self.assertNotIn("placeholder-", audit.done.stdout + audit.done.stderr)
 
-    def test_the_documented_command_finds_a_loss_and_exits_with_0(self):
+    def test_the_documented_command_finds_a_loss_and_exits_with_1(self):
         guide = (ROOT / "docs/guides/audit.md").read_text()
         line = re.search(r"^\./assize audit (.*)", guide, re.M)[1]
         files = [str(ROOT / word) for word in shlex.split(line)]
         audit = Folder(PROGRAM).audit(*files, "--json", runs=1)
-        self.assertEqual(audit.done.returncode, HELD)
+        self.assertEqual(audit.done.returncode, VIOLATED)
         self.assertTrue(any(row["lost"] for row in audit.json["rows"]))
         self.assertEqual(json.loads(audit.done.stdout), audit.json)
 
@@ -250,6 +254,17 @@ class Command(unittest.TestCase):
         self.assertIn("strimzi.yaml (Strimzi)", done.stdout)
         self.assertEqual({file.name for file in folder.path.iterdir()}, {"strimzi.yaml", "e.toml"})
         self.assertEqual(folder.assize(*command, "--fail-on=lost").returncode, USAGE)
+
+    def test_an_edited_scenario_is_not_replaced(self):
+        folder = Folder(PROGRAM, FILES / "strimzi.yaml")
+        command = ("audit", "strimzi.yaml", "--runs=0", "--emit-scenario=mine.toml")
+        self.assertEqual([folder.assize(*command).returncode for _ in range(2)], [HELD, HELD])
+        edited = (folder.path / "mine.toml").read_text() + "# My faults follow.\n"
+        (folder.path / "mine.toml").write_text(edited)
+        done = folder.assize(*command)
+        self.assertEqual(done.returncode, CANNOT_WRITE)
+        self.assertIn("mine.toml already exists", done.stderr)
+        self.assertEqual((folder.path / "mine.toml").read_text(), edited)
 
     def test_the_summary_is_markdown_and_a_file_name_controls_no_terminal(self):
         folder, name = Folder(PROGRAM), "\x1b[2J.properties"

@@ -9,6 +9,7 @@ from pathlib import Path
 
 FILES = Path(__file__).resolve().parent / "files/findings"
 HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT = 0, 1, 2, 64, 65  # As in scenarios/run/exit_code.h.
+CANNOT_WRITE = 74
 # The seeds take turns among victims and lengths. Two runs from either of these hit a coordinator
 # and a leader. Long faults cost twice as much.
 RUNS = 2

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "reports/html/document_html.h"
-#include "scenarios/audit/audit_command.h"
 #include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/report/audit_words.h"
 
 namespace assize::scenarios::audit {
 namespace {
@@ -38,6 +38,55 @@ std::string audit_text(const AuditResult& result) {
 std::string response_line(const AuditResult& result) {
     const std::string text = audit_text(result);
     return text.substr(0, text.find('\n'));
+}
+
+/// Returns the exit code, and checks that the JUnit file and audit.json agree with it.
+ExitCode exit_code_of_audit(const AuditResult& result) {
+    const ExitCode code = wording::conclusion_of(result).code;
+    const std::string junit = audit_junit(result, "");
+    const bool has_failure = junit.find("<failure") != std::string::npos;
+    EXPECT_EQ(has_failure, code == ExitCode::kViolated) << junit;
+    EXPECT_EQ(!has_failure && junit.find("<error") != std::string::npos,
+              code == ExitCode::kUndecided)
+        << junit;
+    EXPECT_SHOWN(audit_json(result, ""),
+                 "\"exit_code\": " + std::to_string(static_cast<int>(code)));
+    return code;
+}
+
+TEST(AuditReport, every_risk_fails_the_audit) {
+    for (const ImpactKind impact : kAllImpacts) {
+        AuditResult result = harmless_audit();
+        EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
+        do_damage(result, 0, impact);
+        EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
+        result.policy.fail_on = {ImpactKind::kReordered};
+        EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
+    }
+}
+
+TEST(AuditReport, allowing_an_effect_accepts_only_its_columns_unless_all_unsafe_ones_are_allowed) {
+    AuditPolicy policy{.named = {.allowed = {"stuck", "outage"}}};
+    EXPECT_TRUE(policy.allows(ImpactKind::kNotRecovered));
+    EXPECT_TRUE(policy.allows(ImpactKind::kReadOutage));
+    EXPECT_FALSE(policy.allows(ImpactKind::kLost));
+    EXPECT_FALSE(policy.allows(ImpactKind::kDuplicated));
+    policy.named.allowed = {"lost", "skipped", "torn", "wrong", "stuck"};
+    EXPECT_TRUE(policy.allows(ImpactKind::kDuplicated));
+    policy.named.denied = {"duplicated"};
+    policy.fail_on = {ImpactKind::kLost};
+    EXPECT_FALSE(policy.allows(ImpactKind::kDuplicated));
+    EXPECT_FALSE(policy.allows(ImpactKind::kLost));
+}
+
+TEST(AuditReport, a_bug_leaves_the_audit_undecided_unless_it_is_allowed_or_denied) {
+    AuditResult result = harmless_audit();
+    result.known_bugs = {{"stale-min-isr", "It is stale", "Restart", "crash", 2}};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
+    result.policy.named.allowed = {"stale-min-isr"};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
+    result.policy.named.denied = {"stale-min-isr"};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
 }
 
 TEST(AuditReport, the_response_is_the_worst_harm_of_the_most_common_fault) {
@@ -96,8 +145,13 @@ TEST(AuditReport, a_loss_beyond_replication_is_named_and_fails_only_on_request) 
     EXPECT_SHOWN(audit_text(result), "Acknowledged records are lost after power-loss.");
     EXPECT_SHOWN(audit_text(result), "Survived: crash, disk-loss.\n");
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
-    result.fail_on = {ImpactKind::kLost};
-    EXPECT_EQ(response_line(result), "FAILED: --fail-on forbids the lost records after power-loss");
+    result.policy.fail_on = {ImpactKind::kLost};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
+    result.policy.fail_on = {ImpactKind::kDuplicated};
+    EXPECT_EQ(response_line(result), "FAILED: --fail-on forbids the duplicates after crash");
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
+    result.policy = {.named = {.denied = {"lost"}}};
+    EXPECT_EQ(response_line(result), "FAILED: --deny forbids the lost records after power-loss");
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
 }
 
@@ -106,6 +160,7 @@ TEST(AuditReport, the_impact_on_an_assumed_client_is_neither_the_response_nor_a_
     do_damage(result, 0, ImpactKind::kSkipped).concern = Concern::kAssumedClient;
     EXPECT_SHOWN(response_line(result), "UNDECIDED: The cluster survives 2 of 3");
     EXPECT_SHOWN(audit_text(result), "Some impacts of crash depend on a client");
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
     do_damage(result, 2, ImpactKind::kReordered);
     EXPECT_SHOWN(response_line(result), "AT RISK: One lost disk reorders");
 }
@@ -115,6 +170,7 @@ TEST(AuditReport, nodes_that_may_be_several_clusters_do_not_pass) {
     result.deployment.assumed = {
         {.weight = Note::Weight::kLoss, .text = "", .doubts_cluster = true}};
     EXPECT_SHOWN(response_line(result), "UNDECIDED");
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
 }
 
 TEST(AuditReport, a_stuck_consumer_is_not_shown_as_the_short_outage_of_another_run) {
@@ -133,17 +189,18 @@ TEST(AuditReport, records_that_could_not_be_checked_do_not_look_clean) {
     EXPECT_THAT(text, testing::ContainsRegex("disk-loss +\\? +3/20 +\\? +\\? +\\? +0/20"));
     EXPECT_SHOWN(text, "Records could not be checked after disk-loss (no leader).");
     EXPECT_NOT_SHOWN(text, "No acknowledged record was lost");
-    EXPECT_TRUE(may_have_impact(result.rows[2], {ImpactKind::kLost}));
-    EXPECT_FALSE(may_have_impact(result.rows[2], {ImpactKind::kReadOutage}));
-    result.fail_on = {ImpactKind::kLost};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
+    result.rows[2].cells[ImpactKind::kNotRecovered].concern = Concern::kAllowed;
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
     EXPECT_SHOWN(audit_junit(result, ""), "<error message=\"no leader\"");
     EXPECT_SHOWN(audit_json(result, ""), "\"not_recovered\": 3");
 }
 
-TEST(AuditReport, the_table_fits_the_terminal_with_harm_in_every_column) {
+TEST(AuditReport, the_table_fits_the_terminal_with_harm_in_every_usual_column) {
     AuditResult result = harmless_audit();
     result.rows[0].fault = "lagging-follower-then-power-loss";
     for (const ImpactKind impact : kAllImpacts) {
+        if (impact == ImpactKind::kTorn) continue;
         Cell& cell = do_damage(result, 0, impact);
         cell.runs = 20;
         cell.longest = sim::Duration::seconds(119);
@@ -181,6 +238,7 @@ TEST(AuditReport, a_row_without_a_verdict_does_not_look_clean) {
     EXPECT_SHOWN(to_text(audit_document(result), {.level = reports::Document::Level::kDetail}),
                  "not applicable: no racks");
     EXPECT_SHOWN(audit_junit(result, ""), "<skipped message=\"5 runs without a verdict\"");
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
     result.rows[0].runs = result.rows[1].runs = 0;
     EXPECT_EQ(response_line(result), "UNDECIDED: No run ended with a verdict");
 }
@@ -190,6 +248,9 @@ TEST(AuditReport, a_topic_that_was_not_simulated_does_not_look_clean) {
     result.topics_left_out = {"ledger"};
     EXPECT_SHOWN(audit_text(result), "These topics were not simulated: ledger.");
     EXPECT_SHOWN(audit_junit(result, ""), "not simulated: 1 topic");
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
+    result.policy.named.allowed = {"unchecked"};
+    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kHeld);
 }
 
 TEST(AuditReport, a_fix_is_shown_once_with_all_its_cells_and_lines) {
@@ -247,13 +308,15 @@ TEST(AuditReport, names_of_the_user_become_neither_markup_nor_escape_sequences) 
     EXPECT_SHOWN(html, "&lt;i&gt;");
     EXPECT_NOT_SHOWN(html, "<i>");
     EXPECT_NOT_SHOWN(html, "\x1b[2J");
-    result.fail_on = {ImpactKind::kLost};
     EXPECT_NOT_SHOWN(audit_json(result, "") + audit_junit(result, ""), "\xff");
 }
 
 TEST(AuditReport, harms_are_parsed_by_their_names) {
     EXPECT_EQ(parse_impacts("read-outage,lost").value(),
               (std::set{ImpactKind::kLost, ImpactKind::kReadOutage}));
+    EXPECT_EQ(parse_impacts("outage,stuck").value(),
+              parse_impacts("read-outage,write-outage,not-recovered").value());
+    EXPECT_TRUE(parse_impacts("torn,wrong"));
     EXPECT_EQ(parse_impacts("any").value().size(), kAllImpacts.size());
     EXPECT_SHOWN(parse_impacts("lost,loss").error(),
                  "\"loss\" is not an impact; expected lost, not");

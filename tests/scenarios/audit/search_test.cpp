@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/audit/audit_command.h"
 #include "scenarios/audit/cluster/changes.h"
 #include "scenarios/audit/cluster/fault_rows.h"
 #include "scenarios/audit/read/read_files.h"
+#include "scenarios/audit/report/audit_words.h"
 #include "scenarios/audit/search/examples.h"
 #include "scenarios/audit/search/fix_search.h"
 #include "scenarios/audit/search/impact_columns.h"
@@ -89,12 +89,12 @@ TEST(RunsOfRows, a_fix_of_unclean_elections_is_tested_on_the_replicas_of_the_sam
 }
 
 TEST(ColumnsOfRun, an_internal_error_takes_precedence_over_a_loss_in_the_exit_code) {
-    AuditResult result{.deployment = {}, .is_completed = true, .fail_on = {ImpactKind::kLost}};
+    AuditResult result{.deployment = {}, .is_completed = true};
     result.rows.emplace_back().cells[ImpactKind::kLost].runs = 1;
     result.broken_run = impact_of({.ending = Outcome::Ending::kOverLimit}, {}).broken;
-    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kViolated);
+    EXPECT_EQ(wording::conclusion_of(result).code, ExitCode::kViolated);
     result.broken_run = impact_of({.ending = Outcome::Ending::kInternalError}, {}).broken;
-    EXPECT_EQ(exit_code_of_audit(result), ExitCode::kInternal);
+    EXPECT_EQ(wording::conclusion_of(result).code, ExitCode::kInternal);
 }
 
 TEST(ColumnsOfRun, a_run_that_proves_nothing_is_not_clean) {

@@ -41,7 +41,7 @@ def write_server_properties(folder: Path, ports: list[int]) -> list[Path]:
 
 def audit(out: Path, *arguments, runs: int = 1) -> dict:
     done = assize("audit", "--json", "--seed", 1, "--runs", runs, "--out", out, *arguments)
-    assert done.returncode == 0, done.stderr
+    assert done.returncode in (0, 1, 2), done.stderr
     return json.loads(done.stdout)
 
 

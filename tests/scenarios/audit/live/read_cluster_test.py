@@ -30,7 +30,8 @@ def understood(test, servers: str, *arguments) -> str:
     path.unlink(missing_ok=True)
     done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path,
                   "--budget", "1s", "-j1", "--out", test.folder / "out", *arguments)
-    test.assertEqual((done.returncode, "%3|" in done.stderr), (0, False), done.stderr)
+    test.assertEqual((done.returncode in (0, 1, 2), "%3|" in done.stderr), (True, False),
+                     done.stderr)
     test.assertNotIn(PASSWORD, done.stdout + done.stderr + path.read_text())
     return path.read_text()
 

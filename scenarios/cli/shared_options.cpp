@@ -74,7 +74,8 @@ void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
     };
     add("--allow", policy.allowed, check_allowed_name,
         "Accept an effect (lost, skipped, torn, wrong or stuck) where Kafka allows it, the "
-        "violations that have a known cause (see assize list caveats), or a run that has nothing "
+        "violations that have a known cause (an id of assize list caveats, or known-causes for "
+        "all), or a run that has nothing "
         "to check (unchecked)");
     add("--deny", policy.denied, check_denied_name,
         "Fail on an effect (such as duplicated, reordered, failed-sends or outage) or on a known "

@@ -17,13 +17,15 @@ std::optional<std::string> check_caveat_id(std::string_view id) {
 }
 
 std::optional<std::string> check_allowed_name(std::string_view name) {
-    return name == checkers::kUnchecked ? std::nullopt : check_denied_name(name);
+    const bool is_special = name == checkers::kUnchecked || name == kKnownCauses;
+    return is_special ? std::nullopt : check_denied_name(name);
 }
 
 std::optional<std::string> check_denied_name(std::string_view name) {
     if (checkers::find_caveat(name) || sim::contains(checkers::kEffectNames, name))
         return std::nullopt;
-    if (name == checkers::kUnchecked) return fmt::format("'{}' can only be allowed", name);
+    if (name == checkers::kUnchecked || name == kKnownCauses)
+        return fmt::format("'{}' can only be allowed", name);
     auto known = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
     known.insert(known.end(), checkers::kEffectNames.begin(), checkers::kEffectNames.end());
     known.emplace_back(checkers::kUnchecked);
@@ -31,6 +33,20 @@ std::optional<std::string> check_denied_name(std::string_view name) {
         "there is no effect or caveat '{}'{}; the effects are {}, and assize list caveats names "
         "the caveats",
         name, did_you_mean(name, known), fmt::join(checkers::kEffectNames, ", "));
+}
+
+checkers::CaveatPolicy combined_policy(const checkers::CaveatPolicy& of_plan,
+                                       const checkers::CaveatPolicy& given, bool strict) {
+    checkers::CaveatPolicy policy = given;
+    for (const std::string& each : of_plan.denied) {
+        if (!given.allowed.contains(each)) policy.denied.insert(each);
+    }
+    for (const std::string& each : of_plan.allowed) {
+        if (!strict || !(sim::contains(checkers::kStrictEffects, each) || each == kKnownCauses))
+            policy.allowed.insert(each);
+    }
+    policy.allows_all |= policy.allowed.contains(kKnownCauses);
+    return policy;
 }
 
 std::string policy_options(const checkers::CaveatPolicy& policy, bool strict) {

@@ -8,6 +8,9 @@
 
 namespace assize::scenarios {
 
+/// Allowing this name allows every caveat. The plans of the swarm's hunt have it.
+inline constexpr std::string_view kKnownCauses = "known-causes";
+
 /// Returns an error message with a suggestion if no caveat has this id.
 std::optional<std::string> check_caveat_id(std::string_view id);
 
@@ -15,6 +18,10 @@ std::optional<std::string> check_caveat_id(std::string_view id);
 std::optional<std::string> check_allowed_name(std::string_view name);
 /// Returns an error message with a suggestion if the name is neither an effect nor a caveat.
 std::optional<std::string> check_denied_name(std::string_view name);
+
+/// Returns the policy of a plan together with that of the command line, which takes precedence.
+checkers::CaveatPolicy combined_policy(const checkers::CaveatPolicy& of_plan,
+                                       const checkers::CaveatPolicy& given, bool strict);
 
 /// Returns the command-line options that select this policy, such as " --allow a,b --deny c". The
 /// result may be empty. It starts with " --strict" if `strict` is true. `policy.allows_all` is

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checkers/core/property_table.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/records/send_stream.h"
 
 namespace assize::scenarios {
@@ -10,14 +11,7 @@ namespace assize::scenarios {
 namespace {
 
 checkers::CaveatPolicy policy_of_run(const Plan& plan, const RunOptions& options) {
-    checkers::CaveatPolicy policy = options.caveats;
-    for (const std::string& each : plan.policy.denied) {
-        if (!options.caveats.allowed.contains(each)) policy.denied.insert(each);
-    }
-    for (const std::string& each : plan.policy.allowed) {
-        if (!options.strict || !sim::contains(checkers::kStrictEffects, each))
-            policy.allowed.insert(each);
-    }
+    checkers::CaveatPolicy policy = combined_policy(plan.policy, options.caveats, options.strict);
     // A plan that is about the recovery of the cluster needs no records.
     if (plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
         policy.allowed.emplace(checkers::kUnchecked);
@@ -28,7 +22,7 @@ checkers::CaveatPolicy policy_of_run(const Plan& plan, const RunOptions& options
 /// certain event, may have no effect, or leaves a change behind that later records meet.
 bool has_chosen_period(const FaultPlan& fault) {
     return std::holds_alternative<AtTime>(fault.begins) && fault.lasts && !fault.drawn &&
-           !fault.optional;
+           !fault.optional && !fault.saved;
 }
 
 }  // namespace

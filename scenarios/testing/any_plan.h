@@ -106,7 +106,9 @@ inline rc::Gen<ClusterScenario> cluster() {
 inline rc::Gen<Scenario> workload(const ClusterScenario& on) {
     return rc::gen::exec([on] {
         current_case = {.fixed = Fixed::kCluster};
-        return draw_workload_for(on, Draws(pick_below));
+        Scenario drawn = draw_workload_for(on, Draws(pick_below));
+        drawn.policy = draw_swarm(1, {}).policy;  // Its settings can be as unsafe as the swarm's.
+        return drawn;
     });
 }
 

@@ -85,18 +85,21 @@ inline void assert_in_property(const char* file, int line, const Plan& plan, std
     if (check.result == PlanCheck::Result::kFailed) RC_FAIL("See the failure above.");
 }
 
-/// By default, random plans are judged as in a hunt, so only violations with an unknown cause count
-/// as failures.
-inline void assert_in_property(const char* file, int line, const Plan& plan,
-                               CaveatPolicy caveats = {.allows_all = true}) {
+inline void assert_in_property(const char* file, int line, const Plan& plan, CaveatPolicy caveats) {
     assert_in_property(file, line, plan, std::string(), std::move(caveats));
+}
+
+/// Judges the plan as a hunt does, so known causes are accepted only with a generated workload.
+inline void assert_in_property(const char* file, int line, const Plan& plan) {
+    const bool is_generated = plan.scenario == "swarm" || plan.scenario == "workload";
+    assert_in_property(file, line, plan, CaveatPolicy{.allows_all = is_generated});
 }
 
 }  // namespace scenarios::gtest
 
 }  // namespace assize
 
-/// Asserts inside a RapidCheck property that a plan keeps all promised guarantees. An optional
+/// Asserts inside a RapidCheck property that a plan passes, as in a hunt. An optional
 /// second argument names a single guarantee to check instead. An optional last argument is a
 /// CaveatPolicy. An undecided run is discarded.
 #define ASSIZE_RC_ASSERT_HOLDS(...) \

@@ -17,6 +17,7 @@
 #include "scenarios/plan/suggest.h"
 #include "scenarios/search/batch/results/hunt_result.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/shrink/shrink.h"
 #include "scenarios/search/batch/systematic/list_cases.h"
 #include "scenarios/search/batch/workers/run_plans.h"
@@ -41,9 +42,6 @@ std::string explain_by_program(const std::filesystem::path& plan, const PlanChec
     std::filesystem::remove(plan.parent_path() / "latest", ignored);
     std::vector<std::string> command{options.program, "run",   plan.string(),
                                      "--color=never", "--out", plan.parent_path().string()};
-    if (!options.property.empty()) command.emplace_back("--strict");
-    for (const std::string& id : options.caveats.allowed) command.push_back("--allow=" + id);
-    for (const std::string& id : options.caveats.denied) command.push_back("--deny=" + id);
     const auto finished = os::run_and_capture(command, os::StandardError::kDropped);
     if (!finished) return "";
     // Drop the last section, which lists paths and commands. The test's message lists them again
@@ -65,9 +63,8 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
                                    : story + sentence_about(shrunk.failure) + "\n" + note);
     std::error_code ignored;
     check.report = std::filesystem::canonical(path.parent_path() / "latest/report.html", ignored);
-    check.reproduce = fmt::format("{} replay {}{}", reports::for_shell(options.program),
-                                  reports::for_shell(path.string()),
-                                  policy_options(options.caveats, !options.property.empty()));
+    check.reproduce = fmt::format("{} replay {}", reports::for_shell(options.program),
+                                  reports::for_shell(path.string()));
     if (!check.report.empty()) check.message += fmt::format("Report:     {}\n", check.report);
     check.message += fmt::format("Reproduce:  {}\n", check.reproduce);
     return check;
@@ -82,15 +79,16 @@ PlanCheck check_without_failure(const Outcome& outcome) {
     return {.result = PlanCheck::Result::kUndecided, .message = "undecided: " + outcome.why};
 }
 
-/// Returns an error if the options name an unknown guarantee or caveat.
+/// Returns an error if the options name an unknown guarantee, effect or caveat.
 std::optional<std::string> check_names(const PlanCheckOptions& options) {
     const std::string& wanted = options.property;
     if (!wanted.empty() && !sim::contains(format::property_names(), wanted))
         return unknown_word("guarantee", wanted, format::property_names());
-    for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {
-        for (const std::string& id : *ids) {
-            if (auto wrong = check_caveat_id(id)) return wrong;
-        }
+    for (const std::string& name : options.caveats.allowed) {
+        if (auto wrong = check_allowed_name(name)) return wrong;
+    }
+    for (const std::string& name : options.caveats.denied) {
+        if (auto wrong = check_denied_name(name)) return wrong;
     }
     return std::nullopt;
 }
@@ -133,8 +131,9 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }
-    const Shrunk shrunk =
-        shrink(plan, *failure, {.limits = limits, .judged = limits.judged, .fixed = options.fixed});
+    Shrunk shrunk = shrink(plan_to_save(plan, limits, outcome), *failure,
+                           {.limits = limits, .fixed = options.fixed});
+    if (!options.property.empty()) shrunk.plan.expect[options.property] = checkers::Status::kHeld;
     return keep_for_test(shrunk, note_of(shrunk, plan), options);
 }
 

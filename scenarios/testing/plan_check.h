@@ -9,13 +9,13 @@
 namespace assize::scenarios {
 
 struct PlanCheckOptions {
-    /// A guarantee that must hold, even if the configuration does not promise it. If empty, all
-    /// promised guarantees and the expectations of the plan are checked.
+    /// A guarantee that must hold, even if the configuration does not promise it. If empty, the
+    /// plan fails whenever `assize run` would.
     std::string property = {};
     std::string folder;   // The folder to which the plan and the report of a failure are written.
     std::string program;  // The path of `assize`, which writes the report.
     Fixed fixed = Fixed::kNothing;
-    checkers::CaveatPolicy caveats = {};
+    checkers::CaveatPolicy caveats = {};  // Like --allow and --deny.
 };
 
 /// The result of a plan in a test.

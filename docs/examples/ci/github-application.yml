@@ -24,7 +24,7 @@ jobs:
           -- /usr/bin/python3 app.py
       - name: Search for faults that break the application
         run: >
-          assize hunt kafka/application.toml --seed commit --budget 5m --junit out/hunt.xml
+          assize hunt kafka/application.toml --seed commit --junit out/hunt.xml
           --summary "$GITHUB_STEP_SUMMARY" -- /usr/bin/python3 app.py
       - uses: actions/upload-artifact@v4
         if: always()

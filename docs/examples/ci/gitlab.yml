@@ -72,14 +72,15 @@ audit:
 # Replace the first command, and the command after "--", with those for your application.
 application:
   extends: .assize
+  timeout: 2h
   script:
     - apt-get install --yes python3-confluent-kafka
     - assize serve kafka/application.toml --port 0 --summary out/summary.md
       -- /usr/bin/python3 app.py
-    - assize hunt kafka/application.toml --seed commit --budget 5m --junit out/hunt.xml
+    - assize hunt kafka/application.toml --seed commit --junit out/hunt.xml
       --summary out/summary.md -- /usr/bin/python3 app.py
 
-# Every night, four machines run new seeds for an hour. Assize reads the shard from CI_NODE_INDEX.
+# Every night, four machines run new seeds for an hour. "auto" is the shard in CI_NODE_INDEX.
 # A hunt uses consecutive seeds, so the zeros keep the seeds of two pipelines apart.
 night:
   extends: .assize
@@ -89,7 +90,7 @@ night:
   timeout: 2h
   script:
     - assize hunt kafka/scenarios/*.toml --seed "${CI_PIPELINE_ID}000000" --budget 1h
-      --corpus kafka/corpus
+      --shard auto --corpus kafka/corpus
       --new-to "out/part-$CI_NODE_INDEX/corpus" --out "out/part-$CI_NODE_INDEX"
 
 # This job merges the four shards into one report. It fails if one of the shards failed.

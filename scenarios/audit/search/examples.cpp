@@ -92,7 +92,6 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
                                   .limits = RowRuns::kLimits,
                                   .interrupted = stop_shrinking,
                                   .wall_seconds = 3600,
-                                  .judged = RowRuns::kLimits.judged,
                                   .fixed = Fixed::kClusterAndClients,
                                   .keeps = shows_all,
                                   .max_tries = tries});

@@ -13,7 +13,7 @@ void add_corpus(Command& command) {
     command.required(
         "action", "add|list|verify", options.action,
         "`add` saves the failure of a run, `list` shows the saved failures, and `verify` "
-        "checks that each still has the saved result");
+        "fails if one of them still occurs");
     command.option("run", "RUN|PLAN", options.plan, "The run folder or plan file to add");
     command.option("--corpus", "DIR", options.folder,
                    "The folder of the saved failures (default: corpus)");
@@ -22,9 +22,10 @@ void add_corpus(Command& command) {
     command.flag("--update", options.update,
                  "With verify, turn failures that no longer happen into regression tests, "
                  "which must pass from then on");
-    command.parser->add_flag_callback(
-        "--strict", [&options] { options.judged = Judged::kAll; },
-        "With add, also save a violation that Kafka allows with these settings");
+    command.flag("--must-fail", options.must_fail,
+                 "With verify, pass only if each failure that is not marked as fixed still occurs");
+    add_strict(command, options.limits.strict);
+    add_caveat_policy(command, options.limits.caveats);
 }
 
 }  // namespace assize::scenarios

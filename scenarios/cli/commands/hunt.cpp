@@ -23,8 +23,9 @@ void add_systematic(Command& command, HuntSettings& options) {
         .option("--depth", "N", options.depth,
                 "With 2, also inject a second fault at each step of a recovery")
         ->take_last();
-    CLI::Option* from_case = command.option("--from-case", "N", options.from_case,
-                                            "Continue a systematic hunt at this case");
+    CLI::Option* from_case =
+        command.option("--from-case", "N", options.from_case,
+                       "Continue a systematic hunt at this case, and keep its earlier results");
     command
         .option("--case", "N", options.only_case,
                 "Run only this case of a systematic hunt, and draw its timeline")
@@ -62,7 +63,8 @@ void add_hunt(Command& command) {
     command.footer(
         "To test your own application, add -- COMMAND [ARG...] after the options. Assize starts "
         "it\n"
-        "many times, as assize serve does, and injects faults at its requests.");
+        "many times, as assize serve does, and injects faults at its requests. It tries all\n"
+        "cases, unless --runs or --budget asks for a sample.");
     options.join_ranks = join_mpi_ranks;
     options.real_options = real_hunt_options;
 
@@ -74,7 +76,8 @@ void add_hunt(Command& command) {
                    "Scenarios or plans to run with new seeds (default: random clusters)");
     add_systematic(command, options);
     add("--budget", options.budget,
-        "Stop after this real time, including shrinking (default without --runs: 5m)", "TIME");
+        "Stop after this real time, including shrinking (default without --runs or COMMAND: 5m)",
+        "TIME");
     add("--runs", options.runs, "Stop after N runs", "N");
     add("--max-fail", options.max_fail, "Stop after N new kinds of failure", "N");
     add("--seed", options.seed,
@@ -84,10 +87,10 @@ void add_hunt(Command& command) {
     add("-j,--jobs", options.workers,
         "Parallel runs (default: one per core, or up to 20 per core with COMMAND)", "N");
     add("--shard", options.shard,
-        "Run one shard, such as 2/4 (default: read from the CI's environment variables)", "I/N");
+        "Run one shard, such as 2/4; 'auto' reads it from the CI's environment variables", "I/N");
     add("--out", options.out, "Write the results to this folder (default: out/hunt)", "DIR");
     add("--corpus", options.corpus,
-        "Run the plans in DIR first, and save new failures in it (default: OUT/corpus)", "DIR");
+        "Try the failures in DIR first, and save new ones there instead of in OUT/corpus", "DIR");
     add("--new-to", options.new_to, "Save new failures in this folder instead of the corpus",
         "DIR");
     add("--junit", options.junit, "Write the result as JUnit XML", "FILE");

@@ -24,13 +24,7 @@ void add_shrink(Command& command) {
             return 1 <= seconds && seconds <= 86'400;
         },
         "Stop after this real time (default: 60s, or 30m on a real Kafka)");
-    command.parser->add_flag_callback(
-        "--strict",
-        [&options] {
-            options.limits.judged = Judged::kAll;
-            options.limits.strict = true;
-        },
-        "Also shrink a failure that Kafka allows, such as a loss with acks=1");
+    add_strict(command, options.limits.strict);
     add_caveat_policy(command, options.limits.caveats);
 }
 

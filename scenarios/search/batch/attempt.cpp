@@ -36,41 +36,38 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& 
             .responsible = verdict.responsible};
 }
 
-/// Returns true if `limits` makes this violation a failure, whether or not `assize run` would fail
-/// because of the violation.
-bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& limits) {
-    using enum checkers::CaveatChoice;
-    if (limits.judged == Judged::kAsRun) return false;
-    checkers::CaveatPolicy policy = limits.caveats;
-    if (limits.judged == Judged::kAll) policy.allows_all = false;
-    // Ask the policy whether the violation's known cause (caveat) is allowed. Do not use
-    // property.choice, because it also reflects the caveats that the plan expects, and this
-    // function must ignore the plan's expectations.
-    const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
-    if (choice != kNone) return choice == kDenied;
-    return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
-                                             property.guaranteed == checkers::Guaranteed::kYes);
+/// Requires: The objection is about an effect.
+std::string effect_in_words(const checkers::Objection& objection,
+                            const checkers::Verdict& verdict) {
+    if (const checkers::ImpactTotal* impact = objection.impact) {
+        return fmt::format("{} of {} {}: {}", impact->records, impact->of, impact->what,
+                           objection.property ? objection.property->summary : impact->sentence);
+    }
+    const checkers::RunImpact& all = verdict.run_impact;
+    if (objection.effect == checkers::effect::kFailedSends)
+        return fmt::format("{} of {} sends were acknowledged", all.acknowledged, all.sent);
+    const checkers::ClientOutage& outage = *checkers::longest_outage(all);
+    return fmt::format("{} waited for {}: {}", outage.client, outage.partition, outage.cause);
 }
 
 /// Converts an objection, which is one reason why a run fails, to a Failure.
 /// Requires: The objection is not about a violated guarantee.
-Failure failure_of(const checkers::Objection& objection) {
+Failure failure_of(const checkers::Objection& objection, const checkers::Verdict& verdict,
+                   const SignatureOf& signature) {
+    const auto named = [&](const std::string& name, std::string summary) {
+        return Failure{name, signature({.name = name, .reason = {}}), std::move(summary)};
+    };
     if (const checkers::LimitVerdict* limit = objection.limit) {
         const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
         return {name, name + "-exceeded", reports::in_words(*limit) + "; " + limit->detail};
     }
-    if (!objection.impact && !objection.effect.empty()) {
-        const auto name = fmt::format("impact.{}", objection.effect);
-        return {name, name, fmt::format("the run has the effect \"{}\"", objection.effect)};
-    }
-    if (const checkers::ImpactTotal* impact = objection.impact) {
-        const auto name = fmt::format("impact.{}", to_string(impact->impact));
-        return {.property = name,
-                .signature = name + "-strict",
-                .summary = fmt::format(
-                    "{} of {} {}: {}", impact->records, impact->of, impact->what,
-                    objection.property ? objection.property->summary : impact->sentence),
-                .why_not_guaranteed = "only --strict rejects this"};
+    if (objection.kind == checkers::Objection::Kind::kCommand)
+        return named(std::string(kCommandProperty), verdict.command_failure->what);
+    if (objection.kind == checkers::Objection::Kind::kEffect) {
+        Failure failure =
+            named(fmt::format("effect.{}", objection.effect), effect_in_words(objection, verdict));
+        failure.effect = objection.effect;
+        return failure;
     }
     const checkers::Expectation& expected = *objection.expectation;
     const std::string& name = expected.caveat.empty() ? expected.property : expected.caveat;
@@ -120,8 +117,6 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     }
     if (!outcome.failures.empty()) return end(kViolated);
     if (result.interrupted) return end(kOverLimit, "it was interrupted");
-    // The run has no failure, so it is either inconclusive or has passed. This includes a run whose
-    // plan expects a violation that did not occur, unless Judged::kAsRun made that a failure.
     const std::string why = checkers::why_undecided(result.verdict);
     outcome.undecided = checkers::undecided_check(result.verdict);
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
@@ -149,6 +144,7 @@ void set_effects_of_faults(Outcome& outcome, const RunResult& result,
         started.erase(error.fault);
     }
     for (const reports::IdleFault& each : result.idle_faults) started.erase(each.fault);
+    outcome.effective_faults = sim::keys_of(started);
     for (auto& [index, kind] : started) outcome.fired.push_back(std::move(kind));
 }
 
@@ -200,26 +196,32 @@ std::string without_numbers(std::string_view line) {
 
 }  // namespace
 
-std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
-                                 const SignatureOf& signature) {
-    const std::vector<checkers::Objection> objections = checkers::objections_to(verdict);
-    std::vector<Failure> failures;
+void take_verdict(Outcome& outcome, const checkers::Verdict& verdict, const AttemptLimits& limits,
+                  const SignatureOf& signature) {
+    using checkers::Objection;
+    const std::vector<Objection> objections = checkers::objections_to(verdict);
+    const bool lists_all = limits.judged == Judged::kAll;
+    std::vector<Failure>& failures = outcome.failures;
     const checkers::PropertyVerdict* leading = verdict.leading();
     for (const checkers::PropertyVerdict& each : verdict.properties) {
-        const bool fails =
-            std::ranges::count(objections, &each, &checkers::Objection::property) > 0;
-        if (!each.has_violation() || !(fails || is_sought(each, limits))) continue;
+        if (each.status == checkers::Status::kHeld) outcome.held.push_back(each.name);
+        if (each.status == checkers::Status::kUndecided)
+            outcome.doubts.push_back({each.name, {}, each.summary});
+        if (!each.has_violation()) continue;
+        outcome.violated.push_back(each.name);
+        const Objection* objection = sim::find_by(objections, &each, &Objection::property);
+        const bool is_allowed = each.caveat && limits.caveats.allowed.contains(each.caveat->id);
+        if (!objection && (!lists_all || is_allowed)) continue;
         const auto at = &each == leading ? failures.begin() : failures.end();
-        failures.insert(at, failure_of(each, signature));
+        failures.insert(at, failure_of(each, signature))->effect =
+            objection ? objection->effect : "";
     }
     sim::stable_partition(failures, [](const Failure& each) { return each.caveat.empty(); });
-    for (const checkers::Objection& each : objections) {
-        if (each.property && each.property->has_violation()) continue;
-        if (each.kind == checkers::Objection::Kind::kCommand) continue;
-        if (!each.expectation || limits.judged == Judged::kAsRun)
-            failures.push_back(failure_of(each));
+    for (const Objection& each : objections) {
+        if (!lists_all && !(each.property && each.property->has_violation()))
+            failures.push_back(failure_of(each, verdict, signature));
     }
-    return failures;
+    for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
 }
 
 Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
@@ -244,18 +246,12 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
                                  : std::nullopt;
     if (limits.steps != ListedSteps::kNone) observe_with(steps, options, after_fault);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
-        outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+        take_verdict(outcome, verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
         });
-        for (const checkers::PropertyVerdict& each : verdict.properties) {
-            if (each.status != checkers::Status::kUndecided) continue;
-            outcome.doubts.push_back(
-                {.property = each.name, .signature = {}, .summary = each.summary});
-        }
         fired = started->kinds;
         outcome.probes = probes->reached();
         for (const std::string& race : recorder->reached()) outcome.probes.push_back(race);
-        for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
         outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
         if (steps) outcome.steps = steps->samples();
     };

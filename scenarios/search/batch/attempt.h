@@ -12,17 +12,16 @@
 
 namespace assize::scenarios {
 
-/// Selects what counts as a failure of a run. `assize run` accepts a violation that the plan
-/// expects. A tool that tries to reproduce the violation must count it as a failure instead.
+/// Selects what Outcome::failures lists.
 enum class Judged : std::uint8_t {
     kAsRun,  // Whatever makes `assize run` fail (see checkers::objections_to()).
-    /// Like kAsRun, with two differences. A violation of a promised guarantee is a failure even if
-    /// the plan expects it. The absence of an expected violation is not a failure.
-    kGuarantees,
-    /// Also counts violations of guarantees that were not promised, such as losses with acks=1.
+    /// Every violated guarantee, whether or not it fails the run, unless AttemptLimits::caveats
+    /// allows its cause by name. This is for tools that measure violations, such as the audit.
     kAll,
 };
 
+/// The value of Failure::property if the COMMAND of a session has failed.
+inline constexpr std::string_view kCommandProperty = "command";
 /// The prefix of Failure::property when a limit of the scenario is exceeded.
 inline constexpr std::string_view kLimitPrefix = "limit.";
 /// The suffix of Failure::signature when an expectation is not met.
@@ -41,13 +40,11 @@ enum class ListedSteps : std::uint8_t { kNone, kAll, kAfterLastFault };
 struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // The limit in virtual time.
-    Judged judged = Judged::kGuarantees;
-    /// Decides whether a violation with a known cause (a caveat) is a failure. A caveat in
-    /// `caveats.denied` is a failure, and a caveat in `caveats.allowed` is not, whatever `judged`
-    /// says. With Judged::kAll, `caveats.allows_all` is ignored.
+    Judged judged = Judged::kAsRun;
+    /// The values of --allow and --deny. The default suits the plans of the swarm. With
+    /// Judged::kAll, `caveats.allows_all` is ignored.
     checkers::CaveatPolicy caveats = {.allows_all = true};
-    /// True with --strict. An impact on users then fails the run even if no guarantee is violated.
-    bool strict = false;
+    bool strict = false;  // True with --strict.
     /// If true, a plan with real processes also fails if the model behaves differently (see
     /// differences.h).
     bool compares = false;
@@ -56,10 +53,10 @@ struct AttemptLimits {
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;
 
-/// Returns the violations that count as failures, most important first. Violations with a known
-/// cause come last, and their signature is derived from that cause.
-std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
-                                 const SignatureOf& signature);
+/// Sets `failures`, `doubts`, `caveats`, `held` and `violated`. Among the violated guarantees,
+/// those with a known cause come last, and their signature is derived from that cause.
+void take_verdict(Outcome& outcome, const checkers::Verdict& verdict, const AttemptLimits& limits,
+                  const SignatureOf& signature);
 
 /// Runs a plan in this process and summarizes the result. Overwrites the limits, `caveats` and
 /// `on_verdict` in `options`.

@@ -18,7 +18,7 @@ namespace assize::scenarios {
 /// the same kinds, and come from the same kinds of processes. Times, numbers and names are ignored.
 /// If the cause is known, only the guarantee and that cause are compared.
 struct Failure {
-    /// What failed, such as "durability.acked-survives", "limit.write_outage", "impact.skipped",
+    /// What failed, such as "durability.acked-survives", "limit.write_outage", "effect.skipped",
     /// "crash" or "internal-error".
     std::string property;
     /// Identifies the kind of failure. It consists of `property` and a hash of the events that
@@ -33,6 +33,8 @@ struct Failure {
     /// The id of the violation's known cause, or "" if the cause is unknown.
     std::string caveat = {};
     std::optional<checkers::Responsibility> responsible = std::nullopt;  // Only with real clients.
+    /// The effect that fails the run, such as "skipped", if there is one.
+    std::string effect = {};
     bool operator==(const Failure&) const = default;
 };
 
@@ -40,7 +42,7 @@ struct Failure {
 /// to the hunt.
 struct Outcome {
     enum class Ending : std::uint8_t {
-        kHeld,           // No failure. Violations with a known cause are in `caveats`.
+        kHeld,           // No failure. Any violation is accepted.
         kViolated,       // The run failed: see `failures`.
         kUndecided,      // The run shows no violation, but does not prove a guarantee either.
         kCrashed,        // The code under test crashed: see `failures`.
@@ -75,6 +77,10 @@ struct Outcome {
     bool has_random_faults = false;
     std::vector<StepSamples> steps = {};  // See AttemptLimits::steps.
     std::string coverage = {};            // See RunResult::coverage.
+    /// The indexes in Plan::faults of the faults that had an effect.
+    std::vector<std::int64_t> effective_faults = {};
+    std::vector<std::string> held = {};      // The guarantees that were exercised, and held.
+    std::vector<std::string> violated = {};  // Those with a violation, accepted or not.
 
     /// Returns true if the run reached its end and was checked.
     bool has_verdict() const {

@@ -4,11 +4,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "checkers/core/property_table.h"
@@ -17,12 +15,13 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
+#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
-#include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "scenarios/search/hunt/shrink_command.h"
 #include "scenarios/serve/session_replay.h"
@@ -37,6 +36,20 @@ namespace {
 
 /// The header line that marks a failure as fixed.
 constexpr std::string_view kFixed = "# fixed\n";
+
+/// Makes the recorded failure fail its plan, even if the file expects it.
+void forbid_failure(Plan& plan, const Failure& failure) {
+    if (plan.scenario == kSwarmPath && plan.policy.allowed.empty()) {
+        plan.policy.allowed = draw_chosen({.path = kSwarmPath})->policy.allowed;
+        plan.policy.allowed.emplace(kKnownCauses);
+    }
+    if (plan.expect.contains(failure.property) && !failure.why_not_guaranteed.empty())
+        plan.expect[failure.property] = checkers::Status::kHeld;
+    if (sim::contains(plan.expected_caveats, failure.caveat))
+        plan.policy.denied.insert(failure.caveat);
+    const bool is_strict = failure.signature.ends_with("-strict");
+    plan = plan_to_save(std::move(plan), {.caveats = {}, .strict = is_strict}, {});
+}
 
 sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path) {
     const auto text = TRY(os::read_whole_file(path));
@@ -53,17 +66,11 @@ sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path)
                              .is_marked_fixed = comment.find(kFixed) != std::string::npos};
     if (auto plan = read_plan(text, path)) {
         corpus_entry.plan = std::move(*plan);
+        forbid_failure(corpus_entry.plan, corpus_entry.failure);
     } else {
         corpus_entry.error = to_string(plan.error());
     }
     return corpus_entry;
-}
-
-/// Returns true if the failure can be listed in the [expect] table of a plan. This is possible only
-/// for the violation of a guarantee, and not for a crash of the simulator, for example.
-bool can_be_expected(const Failure& failure) {
-    const std::vector<std::string>& names = format::property_names();
-    return sim::contains(names, failure.property);
 }
 
 std::vector<std::string> plan_files_in(const std::string& folder) {
@@ -109,9 +116,7 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
         return print_error(ExitCode::kUsage,
                            "corpus add needs a run or a plan (RUN|PLAN), such as out/latest");
     }
-    const auto failing = find_failing_plan(
-        options.plan, {},
-        {.judged = options.judged, .caveats = {}, .strict = options.judged == Judged::kAll});
+    const auto failing = find_failing_plan(options.plan, {}, options.limits);
     if (!failing) return print_error(failing.error());
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
@@ -167,18 +172,16 @@ std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
         return InterruptGuard::is_interrupt_requested();
     };
-    std::map<std::tuple<Judged, std::string, bool>, std::vector<std::size_t>> by_limits;
-    for (std::size_t i = 0; i < corpus.size(); ++i) {
-        by_limits[{corpus[i].judged(), corpus[i].failure.caveat, corpus[i].limits().compares}]
-            .push_back(i);
-    }
-    for (const auto& group : by_limits) {
-        const std::vector<std::size_t>& chosen = group.second;
+    for (const bool compares : {false, true}) {
+        std::vector<std::size_t> chosen;
         std::vector<const Plan*> plans;
-        for (const std::size_t i : chosen) plans.push_back(&corpus[i].plan);
-        const RunPlansOptions how{.workers = options.workers,
-                                  .limits = corpus[chosen.front()].limits(),
-                                  .interrupted = interrupted};
+        for (std::size_t i = 0; i < corpus.size(); ++i) {
+            if (corpus[i].needs_comparison() != compares) continue;
+            chosen.push_back(i);
+            plans.push_back(&corpus[i].plan);
+        }
+        RunPlansOptions how{options.workers, options.limits, interrupted};
+        how.limits.compares = compares;
         run_plans(plans, how, [&](std::size_t index, const Outcome& outcome) {
             corpus_statuses[chosen[index]] = corpus_status_of(corpus[chosen[index]], outcome);
             ++ended;
@@ -188,34 +191,38 @@ std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
     return corpus_statuses;
 }
 
-ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses) {
-    const auto has = [&](CorpusStatus corpus_status) {
-        return sim::contains(corpus_statuses, corpus_status);
-    };
+ExitCode exit_code_of_status(CorpusStatus status, const CorpusOptions& options) {
     using enum CorpusStatus;
-    return exit_code_for({{has(kFailsAgain) || has(kFailsAnew) || has(kFixed), ExitCode::kViolated},
-                          {has(kStale), ExitCode::kBadInput},
-                          {has(kUndecided), ExitCode::kUndecided}});
+    const bool must_have_failed = options.must_fail && !options.update;
+    return exit_code_for({{status == kFailsAgain || status == kFailsAnew, ExitCode::kViolated},
+                          {status == kStillFails && !options.must_fail, ExitCode::kViolated},
+                          {status == kFixed && must_have_failed, ExitCode::kViolated},
+                          {status == kStale, ExitCode::kBadInput},
+                          {status == kUndecided, ExitCode::kUndecided}});
 }
 
 reports::Document statuses_headline(const std::vector<CorpusStatus>& corpus_statuses,
-                                    bool updates) {
+                                    const CorpusOptions& options) {
     using enum reports::Tone;
-    const auto changed = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
-        return exit_code_of_statuses({each}) != ExitCode::kHeld &&
-               !(updates && each == CorpusStatus::kFixed);
+    const auto bad = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
+        return exit_code_of_status(each, options) != ExitCode::kHeld;
     });
-    if (changed == 0) return {kGood, "PASSED", "every plan in the corpus had its expected result"};
-    const std::string plans = fmt::format("{} of {} plans", changed, corpus_statuses.size());
-    if (changed == std::ranges::count(corpus_statuses, CorpusStatus::kUndecided))
+    if (bad == 0) {
+        return {kGood, "PASSED",
+                options.must_fail ? "every plan in the corpus had its expected result"
+                                  : "no plan in the corpus fails"};
+    }
+    const std::string plans = fmt::format("{} of {} plans", bad, corpus_statuses.size());
+    if (bad == std::ranges::count(corpus_statuses, CorpusStatus::kUndecided))
         return {kUnsure, "UNDECIDED", plans + " neither passed nor failed"};
-    return {kBad, "FAILED", plans + " had an unexpected result"};
+    return {kBad, "FAILED",
+            plans + (options.must_fail ? " had an unexpected result" : " did not pass")};
 }
 
 reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
                                     const std::vector<CorpusStatus>& corpus_statuses,
                                     const CorpusOptions& options) {
-    reports::Document document = statuses_headline(corpus_statuses, options.update);
+    reports::Document document = statuses_headline(corpus_statuses, options);
     for (const CorpusStatus status : std::set(corpus_statuses.begin(), corpus_statuses.end())) {
         document.heading(std::string(to_string(status)) +
                          (status == CorpusStatus::kStale
@@ -231,16 +238,18 @@ reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
 }
 
 /// Prints the errors, and the statuses as JSON if requested. With --quiet, prints the plans that
-/// had an unexpected result.
+/// did not pass.
 void print_statuses(const std::vector<CorpusEntry>& corpus,
-                    const std::vector<CorpusStatus>& corpus_statuses, const CommonOptions& common) {
+                    const std::vector<CorpusStatus>& corpus_statuses, const CorpusOptions& options,
+                    const CommonOptions& common) {
     CorpusJson all = CorpusJson::array();
     for (std::size_t i = 0; i < corpus.size(); ++i) {
         const std::string_view corpus_status = to_string(corpus_statuses[i]);
         if (common.json) {
             all.push_back(json_of_entry(corpus[i]));
             all.back()["standing"] = corpus_status;
-        } else if (common.quiet && exit_code_of_statuses({corpus_statuses[i]}) != ExitCode::kHeld) {
+        } else if (common.quiet &&
+                   exit_code_of_status(corpus_statuses[i], options) != ExitCode::kHeld) {
             fmt::print("{:<20}  {}\n", corpus_status, corpus[i].path);
         }
         if (!corpus[i].error.empty()) print_error_lines(ExitCode::kBadInput, corpus[i].error);
@@ -249,34 +258,22 @@ void print_statuses(const std::vector<CorpusEntry>& corpus,
     if (common.json) print_json({{"corpus", all}});
 }
 
-/// Turns the failures that were fixed into regression tests.
-ExitCode update_corpus(const std::vector<CorpusEntry>& corpus,
-                       std::vector<CorpusStatus>& corpus_statuses) {
-    for (std::size_t i = 0; i < corpus.size(); ++i) {
-        if (corpus_statuses[i] != CorpusStatus::kFixed) continue;
-        if (const auto marked = mark_fixed(corpus[i]); !marked) {
-            return print_error(ExitCode::kCannotWrite, marked.error());
-        }
-        corpus_statuses[i] = CorpusStatus::kStillHolds;
-    }
-    return exit_code_of_statuses(corpus_statuses);
-}
-
 ExitCode verify_corpus(const std::vector<CorpusEntry>& corpus, const CorpusOptions& options,
                        const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
-    std::vector<CorpusStatus> corpus_statuses = find_statuses(corpus, options, common);
+    const std::vector<CorpusStatus> corpus_statuses = find_statuses(corpus, options, common);
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
     print_document(statuses_document(corpus, corpus_statuses, options), common);
-    print_statuses(corpus, corpus_statuses, common);
-    if (options.update) return update_corpus(corpus, corpus_statuses);
-    if (sim::contains(corpus_statuses, CorpusStatus::kFixed)) {
-        print_error(
-            ExitCode::kViolated,
-            "some failures no longer happen; add --update to turn them into regression tests");
+    print_statuses(corpus, corpus_statuses, options, common);
+    ExitCode code = ExitCode::kHeld;
+    for (std::size_t i = 0; i < corpus.size(); ++i) {
+        code = worse_of(code, exit_code_of_status(corpus_statuses[i], options));
+        if (!options.update || corpus_statuses[i] != CorpusStatus::kFixed) continue;
+        if (const auto marked = mark_fixed(corpus[i]); !marked)
+            return print_error(ExitCode::kCannotWrite, marked.error());
     }
-    return exit_code_of_statuses(corpus_statuses);
+    return code;
 }
 
 }  // namespace
@@ -285,19 +282,8 @@ std::string place_in_corpus(const Failure& failure) {
     return fmt::format("{}/{}.toml", failure.property, failure.signature);
 }
 
-bool CorpusEntry::is_open() const {
-    if (is_marked_fixed) return false;
-    if (!error.empty() || plan.app || !can_be_expected(failure) || !failure.caveat.empty())
-        return true;
-    const auto expected = plan.expect.find(failure.property);
-    return expected != plan.expect.end() && expected->second == checkers::Status::kViolated;
-}
-
-AttemptLimits CorpusEntry::limits() const {
-    AttemptLimits of_run{.judged = judged(), .strict = judged() == Judged::kAll};
-    if (!failure.caveat.empty()) of_run.caveats.denied = {failure.caveat};
-    of_run.compares = failure.property == kDifferenceProperty;
-    return of_run;
+bool CorpusEntry::needs_comparison() const {
+    return failure.property == kDifferenceProperty;
 }
 
 sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder) {
@@ -325,25 +311,15 @@ sim::Result<std::string, std::string> keep(const std::string& folder, const Plan
     const fs::path path = fs::path(folder) / place_in_corpus(failure);
     if (!confine_path(path, {folder}))
         return sim::Failure(fmt::format("cannot write {}: it leaves the corpus", path.string()));
-    Plan open = plan;
-    if (!failure.caveat.empty()) {
-        std::erase(open.expected_caveats, failure.caveat);
-        open.expected_caveats.push_back(failure.caveat);
-    } else if (can_be_expected(failure) && !plan.app) {
-        open.expect[failure.property] = checkers::Status::kViolated;
-    }
-    TRY(os::write_whole_file(path, commented_plan(open, failure, note)));
+    TRY(os::write_whole_file(path, commented_plan(plan, failure, note)));
     return path.string();
 }
 
 sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry) {
     const auto text = TRY(os::read_whole_file(corpus_entry.path));
-    Plan plan = corpus_entry.plan;
-    plan.expect.erase(corpus_entry.failure.property);
-    std::erase(plan.expected_caveats, corpus_entry.failure.caveat);
-    return os::write_whole_file(
-        corpus_entry.path,
-        fmt::format("{}{}\n{}", comment_at_top(text), kFixed, to_toml(plan, Defaults::kOmitted)));
+    return os::write_whole_file(corpus_entry.path,
+                                fmt::format("{}{}\n{}", comment_at_top(text), kFixed,
+                                            to_toml(corpus_entry.plan, Defaults::kOmitted)));
 }
 
 std::string_view to_string(CorpusStatus corpus_status) {
@@ -363,7 +339,7 @@ CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& ou
     if (!corpus_entry.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
         return CorpusStatus::kStale;
     const bool fails = !outcome.failures.empty();
-    // A reader that is stuck for a known cause passes a run, but it may hide the old failure.
+    // A reader that is allowed to be stuck may hide the old failure.
     const bool has_unread = sim::find_by(
         outcome.doubts, to_string(checkers::Property::kAtLeastOnce), &Failure::property);
     if (!fails && (outcome.ending != Outcome::Ending::kHeld || has_unread))

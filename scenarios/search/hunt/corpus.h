@@ -17,14 +17,13 @@ namespace assize::scenarios {
 // A corpus is a folder with one plan file for each kind of failure that hunts have found. The path
 // of a file is `<folder>/<property>/<signature>.toml`.
 //
-// A failure is "open" until it is fixed. The plan of an open failure expects the violation or its
-// caveat, so `assize run` exits with code 0 for this plan. A plan for a real application has no
-// such expectation, and fails until the application is fixed.
+// A failure is open until it is marked as fixed. Its plan fails for as long as the failure occurs
+// (see saved_plan.h).
 
 /// A plan file of the corpus.
 struct CorpusEntry {
     std::string path;
-    Plan plan;
+    Plan plan;                     // It expects no violation, even if the file does.
     Failure failure;               // The failure that is recorded in the header of the file.
     bool is_marked_fixed = false;  // True if the header has the line "# fixed".
     /// The reason why this version of Assize cannot read the plan. If it is set, `plan` is empty.
@@ -32,15 +31,9 @@ struct CorpusEntry {
 
     /// Returns true if the failure is not fixed yet. The plan of a fixed failure is a regression
     /// test, and must pass.
-    bool is_open() const;
-    /// Returns which violations count in a run of the plan. All violations count if the failure was
-    /// found with --strict.
-    Judged judged() const {
-        return failure.why_not_guaranteed.empty() ? Judged::kGuarantees : Judged::kAll;
-    }
-    /// Returns the options that decide whether a run of the plan fails. If the plan file names a
-    /// caveat, these options deny that caveat, so that its violations fail the run.
-    AttemptLimits limits() const;
+    bool is_open() const { return !is_marked_fixed; }
+    /// Returns true if the failure is a difference between real processes and the model.
+    bool needs_comparison() const;
 };
 
 /// Returns the relative path of a failure in a corpus: "<property>/<signature>.toml".
@@ -87,7 +80,8 @@ struct CorpusOptions {
     std::string folder = "corpus";
     int workers = os::number_of_cores();
     bool update = false;
-    Judged judged = Judged::kGuarantees;
+    bool must_fail = false;  // If true, an open failure passes only while it still occurs.
+    AttemptLimits limits = {.caveats = {}};
 };
 
 /// Adds a failure to a corpus, lists the failures of a corpus, or runs its plans again.

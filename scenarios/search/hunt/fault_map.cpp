@@ -13,6 +13,7 @@
 #include "reports/drawing/svg.h"
 #include "reports/story/table_picture.h"
 #include "reports/trace/timeline.h"
+#include "reports/words/quoting.h"
 #include "reports/words/sentences.h"
 #include "scenarios/search/hunt/systematic_source.h"
 #include "sim/containers.h"
@@ -187,7 +188,7 @@ std::vector<std::string> notes_on_map(const CaseResults& results) {
                     text_in_map(results.without_faults))};
 }
 
-void add_remaining_cases(Document& document, const HuntResult& result) {
+void add_remaining_cases(Document& document, const HuntResult& result, const std::string& out) {
     const CaseResults& results = *result.systematic;
     if (const std::int64_t idle = results.count(CaseState::kNotStarted); idle > 0) {
         document.paragraph(
@@ -210,9 +211,11 @@ void add_remaining_cases(Document& document, const HuntResult& result) {
             results.lacks_second_faults ? " of one fault, and before all cases of two faults" : ""),
         Tone::kUnsure);
     std::string options = fmt::format(" --from-case {}", next - results.cases.begin() + 1);
-    if (const Shard& shard = result.parts.front().shard;
-        result.parts.size() == 1 && shard.count > 1)
+    const Shard& shard = result.parts.front().shard;
+    if (shard.count > 1 &&
+        std::ranges::count(result.parts, shard, &HuntPart::shard) == std::ssize(result.parts))
         options += fmt::format(" --shard {}/{}", shard.number(), shard.count);
+    if (!out.empty() && out != "out/hunt") options += " --out " + reports::for_shell(out);
     document.code("Continue", with_hunt_options(results.command, options));
 }
 
@@ -230,6 +233,8 @@ std::string coverage_in_words(const CaseResults& results) {
         results.tried() == std::ssize(results.cases) ? "all" : grouped(results.tried()) + " of",
         all, has_pairs ? "one or two faults" : "one fault", results.tried() == 1 ? "was" : "were",
         count_of(std::ssize(steps), "kind"));
+    if (!results.untried.empty())
+        words += ", but not the steps of " + reports::listed(results.untried);
     const std::vector<CaseGroup> groups = cases_by_effect(results);
     if (groups.empty() || is_harmless_case(results.cases[groups.front().worst].effect))
         return words;
@@ -243,7 +248,7 @@ bool is_clean_search(const CaseResults& results) {
            std::ranges::all_of(results.cases, is_harmless_case, &CaseResult::effect);
 }
 
-void add_case_sections(Document& document, const HuntResult& result) {
+void add_case_sections(Document& document, const HuntResult& result, const std::string& out) {
     const CaseResults& results = *result.systematic;
     const std::vector<CaseGroup> groups = cases_by_effect(results);
     if (!groups.empty()) {
@@ -264,7 +269,7 @@ void add_case_sections(Document& document, const HuntResult& result) {
     document.heading("What the search covered");
     if (const std::string coverage = coverage_in_words(results); coverage != document.sentence())
         document.paragraph(reports::as_sentence(coverage));
-    add_remaining_cases(document, result);
+    add_remaining_cases(document, result, out);
     document.paragraph(fmt::format("This is no proof. The search did not vary these things: {}.",
                                    fmt::join(results.not_varied, "; ")));
 }

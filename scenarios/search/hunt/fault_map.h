@@ -17,9 +17,11 @@ std::string coverage_in_words(const CaseResults& results);
 /// Returns true if all cases were tried, and none had a worse effect than those.
 bool is_clean_search(const CaseResults& results);
 
-/// Adds the effects of the cases, the cases that remain, and what was not varied.
+/// Adds the effects of the cases, the cases that remain, and what was not varied. `out` is the
+/// folder of the hunt.
 /// Requires: `result.systematic` is set.
-void add_case_sections(reports::Document& document, const HuntResult& result);
+void add_case_sections(reports::Document& document, const HuntResult& result,
+                       const std::string& out);
 /// Adds the map of the cases with one fault, and a map for each first fault of the other cases.
 void add_fault_maps(reports::Document& document, const CaseResults& results);
 /// Returns the map of the cases with one fault as an SVG picture.

@@ -10,6 +10,7 @@
 #include "scenarios/plan/permissions.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 #include "sim/running_hash.h"
@@ -35,6 +36,11 @@ std::uint64_t hash_of_run(std::uint64_t seed, std::uint64_t trace_hash) {
     return hash.value();
 }
 
+void add_violations(HuntResult& result, const Outcome& outcome) {
+    for (const std::string& each : outcome.held) result.violations.try_emplace(each, 0);
+    for (const std::string& each : outcome.violated) ++result.violations[each];
+}
+
 Failure difference(const Outcome& first, const Outcome& second) {
     return {
         .property = kDeterminismProperty,
@@ -56,6 +62,7 @@ Findings::Findings(const HuntOptions& options) : options_(options) {
 void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     result_.parts.front().runs = ++result_.runs;
     ++result_.endings[std::string(to_string(outcome.ending))];
+    add_violations(result_, outcome);
     result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
     result_.events += static_cast<std::int64_t>(outcome.stats.events);
     result_.virtual_time += outcome.stats.virtual_time;
@@ -104,7 +111,8 @@ void Findings::add_failure(std::uint64_t seed, const Failure& failure, const Out
                          outcome);
     const auto shortest = shortest_.find(failure.signature);
     if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
-        shortest->second = {options_.source.plan(seed), outcome.stats.events};
+        shortest->second = {plan_to_save(options_.source.plan(seed), options_.of_run, outcome),
+                            outcome.stats.events};
     }
     if (kind->scenario.empty()) kind->scenario = options_.source.file(seed);
     add_seed(*kind, seed);
@@ -131,6 +139,7 @@ void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
 
 void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome) {
     ++result_.replayed;
+    add_violations(result_, outcome);
     ++result_.corpus[std::string(to_string(corpus_status_of(corpus_entry, outcome)))];
     if (outcome.failures.empty()) return;
     const auto recorded =
@@ -196,8 +205,9 @@ FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
             kind.also.push_back(other.property);
     }
     result_.last_new_run = result_.runs;
-    shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
-    keep_plan(kind, plan, origin_of(kind));
+    const Plan saved = plan_to_save(plan, options_.of_run, outcome);
+    shortest_.emplace(failure.signature, FailedRun{saved, outcome.stats.events});
+    keep_plan(kind, saved, origin_of(kind));
     return kind;
 }
 

@@ -284,11 +284,13 @@ void Hunt::shrink_all() {
         if (!can_shrink(kinds[i])) continue;
         const std::int64_t seconds = seconds_to_shrink(left--);
         if (seconds <= 0 || is_interrupted()) return;
+        // A failure keeps the settings of the user's scenario, so that it can test changes of them.
+        const Fixed fixed = kinds[i].scenario.empty() ? Fixed::kNothing : Fixed::kClusterAndClients;
         const ShrinkOptions options{.workers = options_.workers,
                                     .limits = options_.of_run,
                                     .interrupted = [this] { return is_interrupted(); },
                                     .wall_seconds = static_cast<int>(seconds),
-                                    .judged = options_.of_run.judged};
+                                    .fixed = fixed};
         const Plan& plan = findings_.plan_of(kinds[i]);
         findings_.add_shrunk(i, options_.shrink(plan, kinds[i].failure, options));
     }
@@ -334,17 +336,7 @@ bool Hunt::is_over(std::int64_t percent_of_budget) const {
 }  // namespace
 
 Plan HuntJobs::plan(std::uint64_t job) const {
-    if (!is_replay(job)) return options_.source.plan(seed(job));
-    Plan plan = corpus_entry(job).plan;
-    std::erase_if(plan.expect, [](auto& each) { return each.second != checkers::Status::kHeld; });
-    // A failure that was found with --strict may violate a guarantee that Kafka does not give
-    // in the plan's configuration. Such a violation does not normally fail a run. Expect the
-    // guarantee to hold, so that the violation fails the run again.
-    const std::string& property = corpus_entry(job).failure.property;
-    if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
-        plan.expect[property] = checkers::Status::kHeld;
-    plan.expected_caveats.clear();
-    return plan;
+    return is_replay(job) ? corpus_entry(job).plan : options_.source.plan(seed(job));
 }
 
 HuntResult hunt(const HuntOptions& options) {

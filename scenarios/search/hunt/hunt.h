@@ -105,8 +105,6 @@ public:
     }
     /// Returns the index of the job's case in a systematic hunt.
     std::uint64_t case_of(std::uint64_t job) const { return seed(job) - options_.seed; }
-    /// Returns the plan of a job. A corpus plan lists its failure as expected, so its run would
-    /// pass. This function removes the expectation, because the hunt must still report the failure.
     Plan plan(std::uint64_t job) const;
 
     /// Returns true if --runs allows the job. That limit applies to all shards together, so the

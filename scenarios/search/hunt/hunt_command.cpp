@@ -11,6 +11,7 @@
 #include <fstream>
 #include <memory>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <string_view>
 #include <system_error>
@@ -30,7 +31,6 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
-#include "scenarios/plan/property_names.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/hunt_result.h"
@@ -56,7 +56,11 @@ namespace {
 struct HuntFiles {
     std::filesystem::path folder;
     std::filesystem::path junit;  // Empty if no JUnit file should be written.
+    /// The result of the hunt that this one continues, if any.
+    std::optional<HuntResult> earlier = std::nullopt;
 
+    /// Returns the result together with the earlier one.
+    HuntResult with_earlier(const HuntResult& result) const;
     /// Writes the files, and returns an error message for each file that could not be written.
     /// `trouble` is a reason why the hunt does not pass even without failures, such as a missing
     /// shard. It may be empty.
@@ -66,6 +70,16 @@ struct HuntFiles {
 };
 
 namespace fs = std::filesystem;
+
+HuntResult HuntFiles::with_earlier(const HuntResult& result) const {
+    if (!earlier) return result;
+    HuntResult all = *earlier;
+    merge(all, result);
+    // An application in real time can have fewer steps than it had before.
+    if (result.systematic && !result.systematic->lacks_second_faults)
+        all.systematic->cases.resize(result.systematic->cases.size());
+    return all;
+}
 
 std::vector<std::string> HuntFiles::write(const HuntResult& result,
                                           const std::string& trouble) const {
@@ -79,7 +93,9 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
     write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder}),
                                    "assize hunt"));
     if (result.systematic) write(folder / kFaultMapFile, fault_map_svg(*result.systematic));
-    if (!junit.empty()) write(junit, to_junit(result, format::property_names(), git, trouble));
+    if (junit.empty()) return errors;
+    const std::vector<std::string>& unwritten = errors.empty() ? result.errors : errors;
+    write(junit, to_junit(result, git, unwritten.empty() ? trouble : unwritten.front()));
     return errors;
 }
 
@@ -87,6 +103,7 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
 struct HuntRequirements {
     bool all_probes = false;
     bool all_parts = false;  // If true, every shard must be present and finished.
+    bool has_cases = false;  // If true, the hunt must have listed the cases of a systematic search.
 };
 
 bool has_kind(const HuntResult& result, const char* property) {
@@ -103,6 +120,21 @@ struct HuntError {
     ExitCode code = ExitCode::kHeld;
     std::string why = {};
 };
+
+/// Returns why a hunt without a failure has not tested what it describes, or an empty string.
+std::string why_untested(const HuntResult& result, const HuntRequirements& demands) {
+    constexpr std::int64_t kMostUndecidedPercent = 5;
+    if (demands.has_cases && !result.systematic) return "the search could not start";
+    for (const CorpusStatus each : {CorpusStatus::kStale, CorpusStatus::kUndecided}) {
+        if (result.corpus.contains(std::string(to_string(each))))
+            return fmt::format("a plan of the corpus is {}", to_string(each));
+    }
+    if (result.sessions && !result.sessions->gap.empty()) return result.sessions->gap;
+    if (const auto open = undecided_runs(result); open * 100 > result.runs * kMostUndecidedPercent)
+        return fmt::format("{} of {} runs are undecided, which is more than {} %", open,
+                           result.runs, kMostUndecidedPercent);
+    return result.runs > 0 && result.fired.empty() ? "the hunt injected no fault" : "";
+}
 
 HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
     using enum Outcome::Ending;
@@ -139,7 +171,8 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
         if (left > 0 || search->tried() == 0 || search->lacks_second_faults)
             return {ExitCode::kUndecided, "the search has not tried all its cases"};
     }
-    return {};
+    const std::string why = result.kinds.empty() ? why_untested(result, demands) : "";
+    return {why.empty() ? ExitCode::kHeld : ExitCode::kUndecided, why};
 }
 
 ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
@@ -211,10 +244,10 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
 /// report or the JSON, the annotations for GitHub Actions, and the errors, as `common` specifies.
 ///
 /// Normally returns the exit code of the worst failure. An interrupt or an error in writing the
-/// results takes precedence. Returns kUndecided if a run exceeded its limits, if no run was
-/// decided, or if a shard is missing.
+/// results takes precedence. Without a failure, trouble_of() decides.
 ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
+    result = files.with_earlier(result);
     const HuntError trouble = trouble_of(result, demands);
     add_stories(result, files.folder);
     const std::vector<std::string> unwritten = files.write(result, trouble.why);
@@ -224,8 +257,7 @@ ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const Hunt
     CommonOptions output = common;
     output.quiet = common.quiet && result.kinds.empty();  // Failures are shown even with --quiet.
     const std::string page = unwritten.empty() ? files.page().string() : "";
-    print_document(hunt_document(result, {.trouble = trouble.why, .exit_code = code, .page = page}),
-                   output);
+    print_document(hunt_document(result, {trouble.why, code, page, {}, files.folder}), output);
     std::fflush(stdout);
     if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
     for (const std::string& error : result.errors) print_error(code, error);
@@ -258,14 +290,82 @@ HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& 
     return result;
 }
 
+/// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
+/// a file outside its folder, because --corpus and --new-to can name any folder.
+bool has_own_corpus_entry(const FailureKind& kind) {
+    if (std::error_code ignored; !fs::is_regular_file(kind.plan_file, ignored)) return false;
+    const auto failure = read_failure(comment_at_top(read_text(kind.plan_file).value_or("")));
+    return failure && failure->signature == kind.failure.signature;
+}
+
+/// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
+/// folder may have been copied from another machine.
+sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
+    std::error_code ignored;
+    const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
+    const auto in_file = [&](const std::string& why) {
+        return bad_input(file.string() + ": " + why);
+    };
+    if (file != path) TRY(confine_path(file, {path}).map_error(bad_input));
+    const auto text = TRY(read_text(file.string()));
+    HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
+    for (FailureKind& kind : part.kinds) {
+        if (!is_file_name(kind.failure.property) || !is_file_name(kind.failure.signature) ||
+            kind.failure.property.empty())
+            return sim::Failure(in_file("expected a property and a signature that are not paths"));
+        const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
+        if (fs::exists(here, ignored)) kind.plan_file = here.string();
+        if (kind.plan_file.empty()) continue;
+        if (!fs::exists(kind.plan_file, ignored)) {
+            // Forget the path, because it could lead anywhere once the merge has made its folders.
+            part.errors.push_back(fmt::format("cannot copy {}: it does not exist", kind.plan_file));
+            kind.plan_file.clear();
+        } else if (!has_own_corpus_entry(kind)) {
+            TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
+        }
+    }
+    return part;
+}
+
+/// Returns the files of a hunt. With --from-case, they include the result that the same search has
+/// left in the folder.
+HuntFiles files_of_hunt(const HuntSettings& settings, const HuntOptions& options) {
+    HuntFiles files{settings.folder(options.shard), settings.junit};
+    if (!options.systematic || options.systematic->skipped == 0) return files;
+    auto earlier = read_part(files.folder);
+    if (!earlier || !earlier->systematic ||
+        earlier->systematic->command != options.systematic->cases.command)
+        return files;
+    const std::uint64_t skipped = options.systematic->skipped;
+    std::vector<CaseResult>& cases = earlier->systematic->cases;
+    if (skipped >= cases.size()) return files;
+    // If the user repeats cases, for example after a fix, their new results count.
+    if (cases[skipped].effect.state != CaseState::kRemains) {
+        for (CaseResult& each : cases | std::views::drop(skipped))
+            each.effect = {std::min(each.effect.state, CaseState::kRemains)};
+        std::erase_if(earlier->kinds, [&](const FailureKind& each) {
+            return each.seeds.empty() || each.seeds.front() - options.seed >= skipped;
+        });
+    }
+    for (HuntPart& each : earlier->parts) each.has_ended = true;
+    earlier->interrupted = false;
+    earlier->errors.clear();
+    earlier->systematic->is_required = options.systematic->cases.is_required;
+    files.earlier = std::move(*earlier);
+    return files;
+}
+
 /// Writes the initial result files. Installs the callbacks that update these files, show progress,
 /// and react to Ctrl-C.
 void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFiles& files,
                 ProgressLine& progress, const CommonOptions& common) {
     // By GoogleTest's convention, a program creates this file to show that it supports sharding.
-    if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
+    const char* status_file = std::getenv("GTEST_SHARD_STATUS_FILE");
+    if (status_file && settings.shard == kAutoShard) std::ofstream touched(status_file);
     options.interrupted = InterruptGuard::is_interrupt_requested;
-    options.on_new_kind = [&](const HuntResult& so_far) { files.write(so_far, kHuntNotEnded); };
+    options.on_new_kind = [&](const HuntResult& so_far) {
+        files.write(files.with_earlier(so_far), kHuntNotEnded);
+    };
     options.on_progress = [&](const HuntResult& so_far) {
         progress.show([&] { return hunt_progress(so_far); });
     };
@@ -274,7 +374,7 @@ void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFi
 }
 
 ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
-    const HuntFiles files{settings.folder(options.shard), settings.junit};
+    const HuntFiles files = files_of_hunt(settings, options);
     const InterruptGuard interrupt_guard;
     std::optional<ProgressLine> progress(std::in_place, common, "hunting");
     begin_hunt(settings, options, files, *progress, common);
@@ -285,7 +385,9 @@ ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const Comm
         if (!written) result.errors.push_back(written.error());
         if (written && !common.quiet) fmt::print(stderr, "assize: {}\n", *written);
     }
-    return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
+    return end_hunt(std::move(result),
+                    {.all_probes = settings.all_probes, .has_cases = settings.systematic}, files,
+                    common);
 }
 
 /// Returns the start of a command line of this program that judges a run as the hunt does.
@@ -343,8 +445,9 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     SessionPool::Options sessions{
         .serve = std::move(words),
         .command = settings.command,
-        .folder = settings.folder(hunt.shard) /
-                  fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
+        .folder =
+            settings.folder(hunt.shard) /
+            fmt::format("sessions-{:x}", hunt.seed + hunt.systematic->skipped + hunt.shard.index),
         .size = hunt.workers,
         .has_virtual_time = settings.virtual_time};
     return {std::move(hunt), std::move(sessions), rest + application_words(settings),
@@ -374,7 +477,7 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
             return run_one_case(*plan, options.hunt.seed, options.sessions.serve, settings, common);
         return print_rejection(plan.error());
     }
-    const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
+    const HuntFiles files = files_of_hunt(settings, options.hunt);
     const InterruptGuard interrupt_guard;
     std::optional<ProgressLine> progress(std::in_place, common, "hunting");
     begin_hunt(settings, options.hunt, files, *progress, common);
@@ -383,49 +486,12 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     if (result) return end_hunt(std::move(*result), {}, files, common);
     const NoHunt& rejection = result.error();
     const HuntResult nothing = result_without_runs(settings, options.hunt);
-    files.write(nothing, rejection.why);
+    files.write(files.with_earlier(nothing), rejection.why);
     if (common.json)
         fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
     const CommonOptions only_summary{.quiet = true, .summary = common.summary};
     print_document(hunt_document(nothing, {.trouble = rejection.why}), only_summary);
     return print_rejection(rejection);
-}
-
-/// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
-/// a file outside its folder, because --corpus and --new-to can name any folder.
-bool has_own_corpus_entry(const FailureKind& kind) {
-    if (std::error_code ignored; !fs::is_regular_file(kind.plan_file, ignored)) return false;
-    const auto failure = read_failure(comment_at_top(read_text(kind.plan_file).value_or("")));
-    return failure && failure->signature == kind.failure.signature;
-}
-
-/// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
-/// folder may have been copied from another machine.
-sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
-    std::error_code ignored;
-    const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
-    const auto in_file = [&](const std::string& why) {
-        return bad_input(file.string() + ": " + why);
-    };
-    if (file != path) TRY(confine_path(file, {path}).map_error(bad_input));
-    const auto text = TRY(read_text(file.string()));
-    HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
-    for (FailureKind& kind : part.kinds) {
-        if (!is_file_name(kind.failure.property) || !is_file_name(kind.failure.signature) ||
-            kind.failure.property.empty())
-            return sim::Failure(in_file("expected a property and a signature that are not paths"));
-        const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
-        if (fs::exists(here, ignored)) kind.plan_file = here.string();
-        if (kind.plan_file.empty()) continue;
-        if (!fs::exists(kind.plan_file, ignored)) {
-            // Forget the path, because it could lead anywhere once the merge has made its folders.
-            part.errors.push_back(fmt::format("cannot copy {}: it does not exist", kind.plan_file));
-            kind.plan_file.clear();
-        } else if (!has_own_corpus_entry(kind)) {
-            TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
-        }
-    }
-    return part;
 }
 
 /// Copies the plan of a failure into the merged corpus. Returns an error message if copying fails.
@@ -451,6 +517,10 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
+    for (const std::string& path : settings.paths) {
+        if (std::error_code missing; fs::equivalent(path, settings.junit, missing))
+            return print_error(ExitCode::kUsage, "--junit would replace the input " + path);
+    }
     if (settings.merges) return run_merge(std::move(settings), common);
     if (settings.is_real() && !settings.command.empty())
         return print_error(ExitCode::kUsage,
@@ -464,9 +534,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (settings.virtual_time)
         return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");
     const std::unique_ptr<Ranks> ranks = settings.join_ranks();
-    // Under MPI, the default is one shard and one worker, because the ranks share all seeds and
-    // mpirun starts one rank for each core.
-    if (ranks && settings.shard.empty()) settings.shard = "1/1";
+    // The ranks of MPI share all seeds, and mpirun starts one rank for each core.
+    if (ranks && settings.shard == kAutoShard) settings.shard.clear();
     if (ranks && settings.workers.empty()) settings.workers = "1";
     auto options =
         settings.is_real() ? settings.real_options(settings, common) : hunt_options(settings);

@@ -58,6 +58,7 @@ static void members(JsonMembers& json, FailureKind& kind) {
 
 static void members(JsonMembers& json, SessionCounts& sessions) {
     json.optional("app_unchecked", sessions.is_app_unchecked, sessions.is_app_unchecked);
+    json.optional("gap", sessions.gap, !sessions.gap.empty());
     for (const auto& [name, set] :
          {std::pair("unchecked", &sessions.unchecked), {"notes", &sessions.notes}}) {
         std::vector<std::string> list(set->begin(), set->end());
@@ -95,6 +96,7 @@ static void members(JsonMembers& json, CaseResults& results) {
     json.required("lacks_second_faults", results.lacks_second_faults);
     json.required("random_runs", results.random_runs);
     json.required("not_varied", results.not_varied);
+    json.optional("untried", results.untried, !results.untried.empty());
     json.required("without_faults", results.without_faults);
     json.required("results", results.cases);
     for (const CaseResult& each : results.cases) {
@@ -147,6 +149,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("loss_seeds", result.loss_seeds);
     json.optional("single_faults", result.single_faults);
     json.optional("examples", result.examples);
+    json.optional("violations", result.violations);
     json.required("corpus", result.corpus);
     json.required("probes", result.probes);
     json.hash("trace_hash", result.trace_hash);

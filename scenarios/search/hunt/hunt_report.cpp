@@ -46,6 +46,16 @@ std::string effect_of_failure(const Failure& failure) {
         {kInternalErrorProperty, "hit a bug in Assize"},
         {kDeterminismProperty, "had different events on a second try"},
         {kDifferenceProperty, "differed from the model"},
+        {kCommandProperty, "had a command that failed"},
+        {checkers::effect::kDuplicated, "duplicated records"},
+        {checkers::effect::kFailedSends, "had failed sends"},
+        {checkers::effect::kLost, "lost acknowledged records"},
+        {checkers::effect::kOutage, "had a long outage"},
+        {checkers::effect::kReordered, "reordered records"},
+        {checkers::effect::kSkipped, "skipped records"},
+        {checkers::effect::kStuck, "left clients or partitions stuck"},
+        {checkers::effect::kTorn, "applied only a part of a transaction"},
+        {checkers::effect::kWrong, "gave wrong results"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
         {"app.check", "failed the scenario's check"},
@@ -64,10 +74,11 @@ std::string effect_of_failure(const Failure& failure) {
     const std::string& name = failure.property;
     if (failure.signature.ends_with(kNotAsExpected))
         return "did not meet the scenario's expectation for " + name;
-    if (const auto* effect = sim::lookup(kEffects, name)) return std::string(*effect);
+    for (const std::string& key : {failure.effect, name}) {
+        if (const auto* effect = sim::lookup(kEffects, key)) return std::string(*effect);
+    }
     if (name.starts_with(kLimitPrefix))
         return "exceeded the limit for " + name.substr(kLimitPrefix.size());
-    if (name.starts_with("impact.")) return "had an impact that --strict rejects";
     return "violated the guarantee " + name;
 }
 
@@ -98,7 +109,8 @@ public:
         add_losses();
         add_caveats();
         add_open_runs();
-        if (result_.systematic) add_case_sections(document_, result_);
+        if (result_.systematic)
+            add_case_sections(document_, result_, options_.folder.value_or(options_.out));
         add_tested();
         if (result_.systematic && options_.folder) add_fault_maps(document_, *result_.systematic);
         add_coverage();
@@ -144,13 +156,16 @@ private:
                               : fmt::format("no failure was found in {}, but the hunt did not pass",
                                             all)};
         }
+        const bool is_sample = search && !search->is_required && !search->is_complete();
+        const std::string sample = is_sample ? " (only a sample)" : "";
         if (result_.runs_with_loss > 0 && !is_swarm()) {
             return {Tone::kBad, "DATA LOST",
                     share(result_.runs_with_loss) + " lost acknowledged records" +
-                        (options_.exit_code == ExitCode::kHeld ? " (the hunt passes)" : "")};
+                        (options_.exit_code == ExitCode::kHeld ? " (the hunt passes)" : "") +
+                        sample};
         }
         const std::string passed =
-            has_cases ? coverage_in_words(*search) : "no failure was found in " + all;
+            (has_cases ? coverage_in_words(*search) : "no failure was found in " + all) + sample;
         if (result_.caveats.empty() && result_.sessions && result_.sessions->is_app_unchecked) {
             return {Tone::kUnsure, "PASSED",
                     passed + " (the results of the application were not checked)"};
@@ -162,7 +177,7 @@ private:
         if (result_.caveats.empty() && result_.runs_with_loss == 0)
             return {Tone::kGood, "PASSED", passed};
         return {is_swarm() ? Tone::kGood : Tone::kUnsure, "PASSED",
-                "every violation in " + all + " has a known cause"};
+                "every violation in " + all + " is allowed" + sample};
     }
 
     Document failure_line() const {
@@ -199,9 +214,10 @@ private:
         if (!options_.exit_code) return;
         const bool is_lenient = *options_.exit_code == ExitCode::kHeld &&
                                 (result_.runs_with_loss > 0 || !result_.caveats.empty());
-        const char* why = result_.caveats.empty()
-                              ? ", because a loss that Kafka allows does not fail a hunt"
-                              : ", because a violation with a known cause does not fail a hunt";
+        const char* why =
+            is_swarm()
+                ? ", because the swarm accepts known causes, and what its own unsafe settings allow"
+                : ", because the violations are allowed or expected, or harmed no record";
         document_.paragraph(fmt::format("The exit code is {}{}.",
                                         static_cast<int>(*options_.exit_code),
                                         is_lenient ? why : ""));
@@ -256,7 +272,7 @@ private:
         if (kind.story && !kind.story->advice.empty()) {
             document_.heading(is_only ? "How to prevent it"
                                       : fmt::format("How to prevent failure {}", number));
-            if (kind.run_folder.empty())
+            if (kind.run_folder.empty() && kind.scenario.empty())
                 document_.paragraph(
                     "This advice is for the example. Shrinking may have changed its settings.");
             reports::add_advice(document_, kind.story->advice);
@@ -322,8 +338,8 @@ private:
         if (lost != document_.sentence()) document_.paragraph(lost + ".");
         if (result_.kinds.empty()) {
             document_.paragraph(
-                "The configuration allows these losses, or a known weakness of Kafka causes them. "
-                "Add --strict to make them fail the hunt.");
+                "These losses are allowed or expected. Add --deny lost to make them fail the "
+                "hunt.");
         }
         std::vector<std::string> harmless;
         for (const auto& [kind, alone] : result_.single_faults) {
@@ -364,9 +380,11 @@ private:
         std::erase_if(met,
                       [&](auto* it) { return !result_.caveats.contains(std::string(it->id)); });
         sim::stable_sort(met, reports::is_more_urgent);
-        start_list("Violations with a known cause", met.size(),
-                   fmt::format("The hunt met {}. Add --deny ID to make a cause fail the hunt.",
-                               count_of(std::ssize(met), "known cause")));
+        start_list(
+            "Violations with a known cause", met.size(),
+            fmt::format("The hunt met {}. {}", count_of(std::ssize(met), "known cause"),
+                        result_.kinds.empty() ? "Add --deny ID to make a cause fail the hunt."
+                                              : "Add --allow ID to accept a cause."));
         for (const checkers::CaveatInfo* each : met) {
             const std::string id(each->id);
             document_.paragraph(fmt::format("{} ({}). {} Source: {}.", runs(result_.caveats.at(id)),
@@ -377,11 +395,10 @@ private:
     }
 
     void add_open_runs() {
-        std::int64_t count = 0;
-        for (const auto& [reason, open] : result_.open) count += open.runs;
         start_list("Runs that could not be fully checked", result_.open.size(),
                    fmt::format("{} had no failure, but could not be fully checked for {}.",
-                               share(count), count_of(std::ssize(result_.open), "reason")));
+                               share(undecided_runs(result_)),
+                               count_of(std::ssize(result_.open), "reason")));
         for (const auto& [reason, open] : result_.open) {
             document_.paragraph(as_sentence(fmt::format(
                 "{} ({}): {}", runs(open.runs), reason.substr(0, reason.find(':')), open.why)));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <variant>
 
@@ -19,6 +20,8 @@
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/plan/records/send_stream.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/systematic/list_cases.h"
 #include "scenarios/serve/session_loop.h"
 #include "scenarios/serve/session_replay.h"
@@ -94,7 +97,9 @@ PlanSource swarm_source(const PlanChoice& swarm) {
     const auto plan_for = [swarm](std::uint64_t seed) {
         PlanChoice choice = swarm;
         choice.seed = seed;
-        return *draw_chosen(choice);
+        Plan plan = *draw_chosen(choice);
+        plan.policy.allowed.emplace(kKnownCauses);  // The swarm searches for unknown causes.
+        return plan;
     };
     return {.plan = plan_for,
             .reproduce = [swarm](std::uint64_t seed) { return command_for(swarm, seed); },
@@ -170,13 +175,14 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
         plan.consumers.clear();
         plan.pipelines.clear();
         plan.app = AppPlan{.until = AppUntil::kExit};
+        plan.policy.allowed.emplace(checkers::kUnchecked);  // The user has written no [app].
         return plan;
     };
     return PlanSource{
         .plan = plan_for, .reproduce = {}, .file = [path](std::uint64_t) { return path; }};
 }
 
-/// A hunt without --runs and --budget ends after this time.
+/// A hunt without --runs, --budget and a COMMAND ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
 
 /// Sessions spend most of their time waiting, so many of them can share one core. SessionPool
@@ -231,7 +237,7 @@ std::optional<LoadError> take_seed(const std::string& text, std::uint64_t& seed)
 
 std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& limits) {
     if (settings.budget.empty()) {
-        if (!limits.runs) limits.budget_seconds = kDefaultBudgetSeconds;
+        if (!limits.runs && settings.command.empty()) limits.budget_seconds = kDefaultBudgetSeconds;
         return std::nullopt;
     }
     const auto budget = format::read_duration(settings.budget);
@@ -244,10 +250,10 @@ std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& l
 }
 
 std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
-    const auto given = text.empty() ? shard_of_environment() : parse_shard(text);
+    const auto given = text == kAutoShard ? shard_of_environment() : parse_shard(text);
     if (given) shard = *given;
-    if (given || text.empty()) return std::nullopt;
-    return bad_usage(fmt::format("--shard is '{}'; it is a part such as 2/4", text));
+    if (given || text.empty() || text == kAutoShard) return std::nullopt;
+    return bad_usage(fmt::format("--shard is '{}'; it is a part such as 2/4, or auto", text));
 }
 
 std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
@@ -299,51 +305,84 @@ std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptio
     if (auto wrong = take_number(settings.only_case.empty() ? "--from-case" : "--case", first_case,
                                  1, first))
         return wrong;
-    options.systematic = {
-        .cases = {.depth = settings.depth == "2" ? 2 : 1,
-                  .command = options.command,
-                  .is_required = settings.systematic},
-        .skipped = static_cast<std::uint64_t>(first - 1),
-        .goes_on = !settings.systematic || !settings.budget.empty() || !settings.runs.empty(),
-        .is_one_case = !settings.only_case.empty()};
+    const bool has_limit = !settings.budget.empty() || !settings.runs.empty();
+    options.systematic = {.cases = {.depth = settings.depth == "2" ? 2 : 1,
+                                    .command = options.command,
+                                    .is_required = settings.systematic || !has_limit},
+                          .skipped = static_cast<std::uint64_t>(first - 1),
+                          .goes_on = has_limit,
+                          .is_one_case = !settings.only_case.empty()};
     if (first > 1)
         options.command = with_hunt_options(options.command, fmt::format(" --from-case {}", first));
     return std::nullopt;
 }
 
-/// Removes the plans that do not apply to this hunt from `options.corpus`. A plan does not apply if
-/// it is for another application. It also does not apply if it needs --strict, --deny or a planted
-/// bug, and this hunt does not use that option. Prints an error for each plan that can no longer be
-/// read.
-void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
-    std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
-    std::set<std::string> expected_to_hold;
-    for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
-        const Plan plan = options.source.plan(seed);
-        bugs.insert(plan.cluster.bug);
-        for (const auto& [property, status] : plan.expect) {
-            if (status == checkers::Status::kHeld) expected_to_hold.insert(property);
+/// Returns the plan that the scenario of a saved failure has now, or std::nullopt if the hunt does
+/// not have that scenario. If [hunt] varies its settings, those of the failure are preferred.
+std::optional<Plan> present_plan(const Plan& saved, const PlanSource& source, std::uint64_t files) {
+    constexpr std::uint64_t kVariations = 32;
+    std::optional<Plan> first;
+    // The seeds descend, because shrinking may have raised the seed of the failure.
+    for (std::uint64_t i = 0; i < files * (first ? kVariations : 1); ++i) {
+        Plan plan = source.plan(i <= saved.seed ? saved.seed - i : i);
+        if (plan.scenario != saved.scenario || (plan.app && plan.title != saved.title)) continue;
+        if (plan.scenario == kSwarmPath ||
+            keeps_fixed_parts(saved, plan, Fixed::kClusterAndClients))
+            return plan;
+        if (!first) first = std::move(plan);
+    }
+    return first;
+}
+
+/// Returns a plan with the faults of `saved`, and the settings and requirements of `present`. If
+/// the settings are the same, it also has the saved traffic, and so repeats the failure exactly.
+Plan with_present_settings(Plan saved, Plan present) {
+    if (drop_expected_violations(present) || expected_sends(saved.producers) == 0)
+        present.policy.allowed.merge(saved.policy.allowed);
+    if (saved.scenario != kSwarmPath) {
+        saved.phases.healing.within = present.phases.healing.within;
+        if (!keeps_fixed_parts(saved, present, Fixed::kClusterAndClients)) {
+            std::tie(present.on, present.clients, present.kafka, present.seed, present.faults) =
+                std::tie(saved.on, saved.clients, saved.kafka, saved.seed, saved.faults);
+            present.phases.faults = std::max(present.phases.faults, saved.phases.faults);
+            present.phases.after_recovery = saved.phases.after_recovery;
+            return present;
         }
     }
-    for (const CorpusEntry& corpus_entry : options.corpus) {
-        if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
+    std::tie(saved.expect, saved.policy, saved.limits, saved.app) =
+        std::tie(present.expect, present.policy, present.limits, present.app);
+    return saved;
+}
+
+/// Returns the saved failures that apply to this hunt. A failure does not apply if it is for
+/// another application, or if it needs --compare or a planted bug that this hunt does not have.
+/// Prints an error for each plan that cannot be run.
+std::vector<CorpusEntry> select_from_corpus(std::vector<CorpusEntry> corpus,
+                                            const HuntSettings& settings,
+                                            const PlanSource& source) {
+    const std::uint64_t files = std::max<std::size_t>(settings.paths.size(), 1);
+    std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
+    for (std::uint64_t seed = 0; seed < files; ++seed) bugs.insert(source.plan(seed).cluster.bug);
+    std::vector<CorpusEntry> selected;
+    for (CorpusEntry& each : corpus) {
+        if (!each.error.empty()) print_error_lines(ExitCode::kBadInput, each.error);
+        if (each.plan.app.has_value() == settings.command.empty() ||
+            (each.needs_comparison() && !settings.compare) || !bugs.contains(each.plan.cluster.bug))
+            continue;
+        if (auto present = present_plan(each.plan, source, files)) {
+            each.plan = with_present_settings(std::move(each.plan), std::move(*present));
+            if (const auto read = read_plan(to_toml(each.plan), each.path); !read) {
+                each.error = fmt::format("{}: its faults do not fit the present scenario: {}",
+                                         each.path, read.error().front().message);
+                print_error(ExitCode::kBadInput, each.error);
+                if (!each.plan.app) each.plan = {};
+            }
+        } else if (each.plan.app) {
+            continue;  // The user has allowed only the commands of the scenario.
+        }
+        selected.push_back(std::move(each));
     }
-    const Plan own = options.source.plan(0);
-    std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
-        const Plan& kept = corpus_entry.plan;
-        // The user has allowed only the commands of the scenario.
-        const bool concerns_same =
-            kept.app && own.app && kept.scenario == own.scenario && kept.title == own.title &&
-            commands_of(*kept.app) == commands_of(*own.app) &&
-            (commands_of(*own.app).empty() || kept.app->folder == own.app->folder);
-        if (settings.command.empty() ? kept.app.has_value() : !concerns_same) return true;
-        if (corpus_entry.limits().compares && !settings.compare) return true;
-        if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
-        if (expected_to_hold.contains(corpus_entry.failure.property)) return false;
-        const std::string& caveat = corpus_entry.failure.caveat;
-        if (caveat.empty()) return corpus_entry.judged() == Judged::kAll && !settings.strict;
-        return options.of_run.caveats.choice_for(caveat) == checkers::CaveatChoice::kAllowed;
-    });
+    return selected;
 }
 
 /// Reads the plans in the scenario library that reproduce failures whose cause is still unknown.
@@ -424,21 +463,19 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
                                                   : application_source(settings.paths, choice));
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
-    options.of_run.judged = Judged::kAsRun;
     options.of_run.strict = settings.strict;
     options.of_run.caveats = settings.caveats;
-    options.of_run.caveats.allows_all = !settings.strict;
     if (auto wrong = take_open_plans(choice, options)) return sim::Failure(std::move(*wrong));
 
-    const std::string corpus = settings.corpus.empty()
-                                   ? (settings.folder(options.shard) / "corpus").string()
-                                   : settings.corpus;
-    options.corpus = TRY(read_corpus(corpus).map_error(bad_input));
-    select_from_corpus(settings, options);
-    // The plans of a corpus can fail a hunt, so the command that repeats the hunt must name it.
-    if (!settings.corpus.empty())
+    options.keep_in = (settings.folder(options.shard) / "corpus").string();
+    if (!settings.corpus.empty()) {
+        auto corpus = TRY(read_corpus(settings.corpus).map_error(bad_input));
+        options.corpus = select_from_corpus(std::move(corpus), settings, options.source);
+        // The plans of a corpus can fail a hunt, so the command that repeats the hunt must name it.
         options.corpus_option = " --corpus " + reports::for_shell(settings.corpus);
-    options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
+        options.keep_in = settings.corpus;
+    }
+    if (!settings.new_to.empty()) options.keep_in = settings.new_to;
     return options;
 }
 

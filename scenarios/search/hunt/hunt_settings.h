@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "scenarios/launch/load_plan.h"
@@ -11,6 +12,9 @@
 #include "sim/result.h"
 
 namespace assize::scenarios {
+
+/// The value of --shard that selects shard_of_environment().
+inline constexpr std::string_view kAutoShard = "auto";
 
 /// The options of `assize hunt` as the user wrote them. An empty string selects the default.
 struct HuntSettings {

@@ -14,11 +14,11 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
 #include "scenarios/launch/saved_run.h"
-#include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/shrink/shrink.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "scenarios/search/hunt/corpus.h"
@@ -63,8 +63,8 @@ LoadError no_failure(const std::string& path, const std::string& property, const
     }
     if (outcome.failures.empty()) {
         return {ExitCode::kNothingRan,
-                fmt::format("{}: this run violates no guarantee (result: {}). Add --strict to "
-                            "include losses and duplicates that Kafka allows",
+                fmt::format("{}: this run does not fail (result: {}). Add --strict to include "
+                            "duplicated and reordered records",
                             path, to_string(outcome.ending))};
     }
     return {ExitCode::kNothingRan, fmt::format("{}: this run does not violate {}. It violates {}",
@@ -93,7 +93,6 @@ Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& optio
     ShrinkOptions how{.workers = options.workers,
                       .limits = options.limits,
                       .wall_seconds = options.seconds.value_or(60 * slowness_of(failing.plan))};
-    how.judged = options.limits.judged;
     how.interrupted = [&] {
         progress.show([&] { return how_far(failing.plan, so_far); });
         return InterruptGuard::is_interrupt_requested();
@@ -129,7 +128,7 @@ void print_shrunk_json(const Shrunk& shrunk, const Plan& original, const std::st
 }
 
 reports::Document shrunk_document(const Shrunk& shrunk, const Plan& original,
-                                  const std::string& out, const std::string& policy) {
+                                  const std::string& out) {
     reports::Document document(
         reports::Tone::kBad, "SHRUNK",
         fmt::format("the failure still occurs with {} of {}", shrunk.plan.faults.size(),
@@ -144,7 +143,7 @@ reports::Document shrunk_document(const Shrunk& shrunk, const Plan& original,
     if (out.empty()) return document;
     document.footer();
     document.code("Plan", out);
-    document.code("Reproduce", "assize run " + reports::for_shell(out) + policy);
+    document.code("Reproduce", "assize run " + reports::for_shell(out) + permission_options());
     return document;
 }
 
@@ -157,12 +156,13 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     if (auto real = reject_unrepeatable_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));
+    const Plan given = plan;
+    drop_expected_violations(plan);
     Outcome outcome = run_once(plan, limits);
-    // Prefer a failure that the plan expects. For a corpus plan, this is the failure for which the
-    // plan was saved.
+    // Prefer a failure that the file is about.
     sim::stable_partition(outcome.failures, [&](const Failure& failure) {
-        return plan.expect.contains(failure.property) ||
-               sim::contains(plan.expected_caveats, failure.caveat) ||
+        return given.expect.contains(failure.property) ||
+               sim::contains(given.expected_caveats, failure.caveat) ||
                limits.caveats.denied.contains(failure.caveat);
     });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
@@ -171,7 +171,7 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     if (found == outcome.failures.end()) {
         return sim::Failure(no_failure(path, property, outcome));
     }
-    return FailingPlan{.path = path, .plan = std::move(plan), .failure = *found};
+    return FailingPlan{path, plan_to_save(std::move(plan), limits, outcome), *found};
 }
 
 ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& common) {
@@ -198,15 +198,13 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     write(shrunk);
 
     const std::string saved = written ? out : "";
-    const std::string policy =
-        policy_options(options.limits.caveats, options.limits.strict) + permission_options();
     if (common.json) print_shrunk_json(shrunk, failing->plan, saved, stopwatch.elapsed_ns());
-    print_document(shrunk_document(shrunk, failing->plan, saved, policy), common);
+    print_document(shrunk_document(shrunk, failing->plan, saved), common);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     if (!InterruptGuard::is_interrupt_requested()) return ExitCode::kHeld;
     return print_error(ExitCode::kInterrupted,
                        fmt::format("interrupted. To continue, run: assize shrink {}{}",
-                                   reports::for_shell(out), policy));
+                                   reports::for_shell(out), permission_options()));
 }
 
 }  // namespace assize::scenarios

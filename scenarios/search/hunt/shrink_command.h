@@ -16,12 +16,13 @@ namespace assize::scenarios {
 /// A plan whose run fails.
 struct FailingPlan {
     std::string path;  // The path of the plan file.
-    Plan plan;
+    Plan plan;         // The result of plan_to_save().
     Failure failure;
 };
 
 /// Reads a plan from a file or a run folder, and runs it in a child process. `property` selects the
-/// failure to return. If it is empty, the main failure of the run is returned.
+/// failure to return. If it is empty, the main failure of the run is returned. A violation that
+/// the plan expects is a failure too.
 /// Fails: the error is kBadInput if the plan does not exist or its run has no verdict. The error is
 /// kNothingRan if the run does not have the failure.
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
@@ -35,9 +36,7 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = os::number_of_cores();
     std::optional<int> seconds = std::nullopt;  // The default is 60 times slowness_of().
-    /// The options that decide whether a run fails. By default, a known Kafka bug counts as a
-    /// failure, as it does in `assize run`.
-    AttemptLimits limits = {.caveats = {}};
+    AttemptLimits limits = {.caveats = {}};     // A run fails if `assize run` would fail.
 };
 
 /// Reduces a failing run to the smallest plan that still fails, and writes that plan.

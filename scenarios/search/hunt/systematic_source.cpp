@@ -45,10 +45,21 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
         return sim::Failure(LoadError{
             ExitCode::kUndecided, "the budget ended before the steps were listed; raise --budget"});
     }
-    if (!listed) return sim::Failure(why_no_cases(listed.error(), own.reproduce(options.seed)));
     // Otherwise each case would inherit the failure, or hide it by chance.
-    if (!listed->without_faults.failures.empty())
-        return sim::Failure(why_no_cases(listed->without_faults, own.reproduce(options.seed)));
+    if (!listed || !listed->without_faults.failures.empty()) {
+        const LoadError error = why_no_cases(listed ? listed->without_faults : listed.error(),
+                                             own.reproduce(options.seed));
+        if (options.systematic->is_one_case) return sim::Failure(error);
+        // Each shard makes only that run, so that it is reported, shrunk and saved as usual.
+        print_error(error);
+        options.systematic.reset();
+        options.limits.runs = static_cast<std::int64_t>(options.shard.count);
+        options.source.plan = [plan = own.plan(options.seed)](std::uint64_t) { return plan; };
+        options.source.reproduce = [command = own.reproduce(options.seed)](std::uint64_t) {
+            return command;
+        };
+        return options;
+    }
     if (listed->cases.all().empty()) {
         return sim::Failure(LoadError{ExitCode::kNothingRan,
                                       "the faults phase has no step; make phases.faults longer"});

@@ -13,10 +13,10 @@
 namespace assize::scenarios {
 
 /// Lists the cases of the plan of the first seed, and makes them the plans of the hunt. The time
-/// that this takes is subtracted from the budget, and `on_wait` is called often meanwhile.
+/// that this takes is subtracted from the budget, and `on_wait` is called often meanwhile. If the
+/// plan fails or has no verdict without an added fault, the hunt has only that run, and no cases.
 /// Requires: `options.systematic` is set.
-/// Fails: The plan has no steps, it fails or has no verdict without an added fault, or the budget
-/// ends.
+/// Fails: The plan has no steps, --case names a case that cannot be listed, or the budget ends.
 sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
                                                            const std::function<void()>& on_wait);
 

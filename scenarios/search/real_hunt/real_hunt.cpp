@@ -129,7 +129,6 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
     std::vector<Plan> steps;
     ShrinkOptions on_model = real;
     on_model.limits = with_all_violations();
-    on_model.judged = Judged::kAll;
     on_model.wall_seconds = std::min(real.wall_seconds / 4, 60);
     on_model.keeps = [&](const Outcome& outcome) {
         return std::ranges::count(outcome.failures, failure.property, &Failure::property) > 0;
@@ -349,6 +348,7 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
     std::erase_if(options.corpus, [&](const CorpusEntry& each) {
         return each.plan.on != parts.on || each.plan.clients != parts.clients;
     });
+    for (CorpusEntry& each : options.corpus) fit_to(parts, each.plan);
     return options;
 }
 

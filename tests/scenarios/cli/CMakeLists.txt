@@ -25,6 +25,9 @@ assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET
                    ${mpirun}
                    SLOW "*.test_a_hunt_reaches_the_same_probes_*"
                         "*.test_an_mpi_hunt_runs_the_seeds_of_a_lost_*")
+assize_script_test(hunt_verdict SCRIPT hunt_verdict_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize>
+                   SLOW "Tutorial.*")
 assize_script_test(systematic_hunt SCRIPT systematic_test.py LABEL cli
                    ARGUMENTS $<TARGET_FILE:assize> $<TARGET_FILE:scenario_in_gtest> ${mpirun}
                    SLOW "*.test_depth_two_*"

@@ -196,16 +196,16 @@ class Runs(WithProgram):
 class Hunts(WithProgram):
     HUNT = "hunt bug.toml --seed 1 --runs 2 -j 1 --no-shrink"
 
-    def test_a_hunt_counts_the_runs_of_a_caveat_and_passes(self):
+    def test_a_hunt_counts_the_runs_of_a_caveat_that_it_allows(self):
         self.write_example(BUG, "bug.toml")
-        page = self.assize(f"{self.HUNT} --junit hunt.xml -v", HELD)
+        page = self.assize(f"{self.HUNT} --allow {BUG} --junit hunt.xml -v", HELD)
         self.assertIn(f"2 runs (known Kafka bug {BUG})", page)
         self.assertIn("0 of 2 runs had a known cause that could hide any later violation", page)
         command = page.partition("Violations with a known cause")[2].split("Example:  ")[1]
-        self.assertIn(BUG, caveats_in(self.json(command.splitlines()[0], VIOLATED)))
+        self.assertIn(BUG, caveats_in(self.json(command.splitlines()[0], HELD)))
         self.assertIn(f'name="caveat.{BUG}" value="2"', (self.folder / "hunt.xml").read_text())
         for part in (1, 2):
-            self.assize(f"{self.HUNT} --shard {part}/2 --out part{part}", HELD)
+            self.assize(f"{self.HUNT} --allow {BUG} --shard {part}/2 --out part{part}", HELD)
         merged = self.json("hunt --merge part1 part2", HELD)
         self.assertEqual([merged[key] for key in
                           ("caveats", "caveat_seeds", "runs_with_unscoped_caveat", "kinds")],
@@ -217,7 +217,7 @@ class Hunts(WithProgram):
         result = self.json(f"hunt {scenario} --seed {seed} --runs 1 -j 1", HELD)
         self.assertEqual(result["runs_with_unscoped_caveat"], 1)
 
-    def test_a_denied_caveat_fails_the_hunt_and_only_such_a_hunt_replays_its_plan(self):
+    def test_a_denied_caveat_fails_the_hunt_and_its_saved_plan(self):
         self.write_example(BUG, "bug.toml")
         result = self.json(f"{self.HUNT} --deny {BUG}", VIOLATED)
         kind = result["kinds"][0]
@@ -225,10 +225,11 @@ class Hunts(WithProgram):
         self.assertIn(f"--deny {BUG}", result["parts"][0]["command"])
         self.assertIn(f"--deny names {BUG}",
                       " ".join(self.assize(kind["reproduce"], VIOLATED).split()))
-        self.assize(f"replay {kind['plan']}", HELD)
-        self.assertIn("still fails", self.assize("corpus verify --corpus out/hunt/corpus", HELD))
-        self.assertEqual(self.json(self.HUNT, HELD)["replayed"], 0)
-        self.assertEqual(self.json(f"{self.HUNT} --deny {BUG}", VIOLATED)["replayed"], 1)
+        self.assize(f"replay {kind['plan']}", VIOLATED)
+        corpus = "--corpus out/hunt/corpus"
+        self.assertIn("still fails", self.assize(f"corpus verify {corpus}", VIOLATED))
+        self.assertEqual(self.json(f"{self.HUNT} {corpus}", VIOLATED)["corpus"], {"still fails": 1})
+        self.assertEqual(self.json(f"{self.HUNT} {corpus} --allow {BUG}", HELD)["replayed"], 1)
 
     def test_a_strict_hunt_fails_for_caveats_that_are_not_allowed(self):
         self.write_example(BUG, "bug.toml")

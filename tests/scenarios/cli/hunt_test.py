@@ -101,7 +101,7 @@ class Hunts(unittest.TestCase):
 
     def assert_failure_is_kept(self):
         replay = self.assize("replay", self.kept()["kinds"][0]["plan"])
-        self.assertEqual(replay.returncode, HELD, "it fails as the plan expects")
+        self.assertEqual(replay.returncode, VIOLATED)
 
     def begin(self, *arguments, launcher=()):
         process = subprocess.Popen(
@@ -139,15 +139,16 @@ class Hunt(Hunts):
         self.assertEqual(self.failures_of_junit()[kind["property"]], ["failure"])
         self.assertIn(kind["first_run"], range(1, self.kept()["runs"] + 1))
         self.assertEqual(self.assize(*kind["reproduce"].split()[1:]).returncode, VIOLATED)
-        self.assertEqual(self.assize("replay", kind["plan"]).returncode, HELD, "as expected")
+        self.assertEqual(self.assize("replay", kind["plan"]).returncode, VIOLATED)
         self.assize("shrink", kind["plan"], "-o", "shrunk.toml")
         self.assertIn(kind["signature"], (self.folder / "shrunk.toml").read_text())
-        again = self.hunt("--runs", "0", *BUG)
+        again = self.hunt("--runs", "0", "--corpus", "out/hunt/corpus", *BUG)
         self.assertEqual(again.returncode, VIOLATED, "the corpus is run first")
         self.assertIn("The corpus had this failure before the hunt.", again.stdout)
         self.assertEqual(self.kept()["kinds"][0]["fault_lines"],
                          ['at = "1s", crash = "leader(orders-0)", for = "2s"'])
-        self.assertEqual(self.hunt("--runs", "1").returncode, HELD, "without the bug")
+        without_bug = self.hunt("--runs", "1", "--corpus", "out/hunt/corpus")
+        self.assertEqual(without_bug.returncode, HELD)
 
     def test_a_hunt_names_the_kind_of_fault_that_loses_records_with_a_broker_config(self):
         wipe = '[[fault]]\nat = "2s"\nwipe = "broker-1"\nfor = "500ms"\n'
@@ -155,14 +156,15 @@ class Hunt(Hunts):
         (self.folder / "small.toml").write_text(one_replica.replace('"2s"', '"500ms"') + wipe)
         (self.folder / "server.properties").write_text("auto.leader.rebalance.enable=false\n"
                                                        "log.flush.interval.messages=1\n")
-        answer = self.hunt("--runs", "2", "--no-shrink", "--broker-config", "server.properties")
+        answer = self.hunt("--runs", "2", "--allow", "lost,skipped", "--broker-config",
+                           "server.properties")
         text = " ".join(answer.stdout.split())
         self.assertRegex(text, "^DATA LOST: 2 of 2 runs lost acknowledged records "
                                r"\(the hunt passes\).*code is 0")
         self.assertRegex(text, "only wipe faults, 2 of 2 runs lost records.*replication.factor=3")
         self.assertIn("Nothing was lost with only crash faults (2 runs)", text)
         self.assertEqual(self.kept()["single_faults"]["wipe"]["runs_with_loss"], 2)
-        self.hunt("--runs", "1", "--strict", "--no-shrink", "--broker-config", "server.properties")
+        self.hunt("--runs", "1", "--no-shrink", "--broker-config", "server.properties")
         kind = self.kept()["kinds"][0]
         self.assertIn("--broker-config server.properties", kind["reproduce"])
         self.assertIn("log.flush.interval.messages", (self.folder / kind["plan"]).read_text())
@@ -172,7 +174,7 @@ class Hunt(Hunts):
         (self.folder / "small.toml").write_text(
             '[hunt]\nfaults = ["wipe"]\n' + one_replica.partition("[[fault]]")[0])
         for part in ("1/2", "2/2"):
-            self.hunt("--runs", "8", "--shard", part)
+            self.hunt("--runs", "8", "--shard", part, "--allow", "lost,skipped")
         merged = self.assize("hunt", "--merge", "out/hunt-2of2", "out/hunt-1of2")
         self.assertEqual(merged.returncode, HELD, merged.stdout + merged.stderr)
         command = re.search(r"(?s)Lost records.*?Example: +assize ([^\n]*)", merged.stdout)[1]
@@ -182,14 +184,14 @@ class Hunt(Hunts):
 
     def test_the_terminal_the_summary_the_page_and_junit_have_the_same_explanation(self):
         (self.folder / "step-summary").write_text("An earlier step.\n")
-        answer = self.hunt("--runs", "1", "--strict", "--junit", "junit.xml", "--summary",
+        answer = self.hunt("--runs", "1", "--junit", "junit.xml", "--summary",
                            "step-summary", "--set", "producer.0.config.acks=1", "--set",
                            'fault.1={at="500ms", cut={from=["leader(orders-0)"], to=["brokers"]}}')
         result, example = answer.stdout.splitlines()[:2]
         self.assertEqual(result, "FAILED: 1 of 1 run lost acknowledged records")
         command = re.fullmatch(r"Smallest example, \d faults?: +assize (replay .*)", example)[1]
         replay = self.assize(*shlex.split(command)).stdout
-        headline = replay.splitlines()[0].removesuffix(" (the run passes)")
+        headline = replay.splitlines()[0].removesuffix(" (the run fails)")
         self.assertRegex(headline, "^DATA LOST")
         step = re.search(r"(?m)^  1 +\S+ s +(.{20})", replay)[1]
         failure = ElementTree.parse(self.folder / "junit.xml").find(".//failure")
@@ -306,9 +308,10 @@ class Hunt(Hunts):
         self.assertEqual(strict.returncode, VIOLATED, strict.stdout + strict.stderr)
         self.assertIn("--strict", strict.stdout.splitlines()[-1])
         verified = self.assize("corpus", "verify")
-        self.assertEqual(verified.returncode, HELD, verified.stdout)
+        self.assertEqual(verified.returncode, VIOLATED, verified.stdout)
         self.assertIn("still fails", verified.stdout)
         self.assertEqual(self.hunt("--runs", "1", "--corpus", "corpus").returncode, HELD)
+        self.assertEqual(list(self.kept()["corpus"]), ["fixed"])
 
     def test_a_hunt_that_proves_nothing_has_an_error_in_junit(self):
         self.hunt("--runs", "0", "--junit", "junit.xml")

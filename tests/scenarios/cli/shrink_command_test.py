@@ -94,10 +94,11 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(replayed.returncode, VIOLATED, replayed.stdout)
         self.assertIn("durability.acked-survives", replayed.stdout)
 
-    def test_shrink_shrinks_a_loss_that_was_not_promised_only_if_strict(self):
+    def test_shrink_shrinks_a_loss_that_was_not_promised_unless_it_is_allowed(self):
         self.assize("run", "x.toml", "--set", "producer.0.config.acks=1", "--out", "unsafe")
-        self.assertEqual(self.assize("shrink", "unsafe/latest").returncode, NOTHING_RAN)
-        shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--budget", "2s")
+        allowed = self.assize("shrink", "unsafe/latest", "--allow", "lost")
+        self.assertEqual(allowed.returncode, NOTHING_RAN)
+        shrunk = self.assize("shrink", "unsafe/latest", "--budget", "2s")
         self.assertEqual(shrunk.returncode, HELD, shrunk.stderr)
         self.assertRegex(shrunk.stdout, r"\ASHRUNK: the failure still occurs with \d of 3 faults")
         self.assertIn("durability.acked-survives", shrunk.stdout)
@@ -109,7 +110,7 @@ class Shrinking(unittest.TestCase):
         self.assertIn("Not fixed:  corpus/durability.acked-survives/",
                       self.assize("corpus", "list").stdout)
         verified = self.assize("corpus", "verify")
-        self.assertEqual(verified.returncode, HELD, verified.stderr)
+        self.assertEqual(verified.returncode, VIOLATED, verified.stderr)
         self.assertIn("still fails", verified.stdout)
         self.assertIn("kept the smaller plan", self.assize("corpus", "add", "out/x-1").stdout)
 
@@ -127,7 +128,7 @@ class Shrinking(unittest.TestCase):
         self.assize("run", "poison_crash_loop", "--set", "expect={}", "--out", "stuck")
         comments = [line for line in kept.read_text().splitlines(True) if line.startswith("#")]
         kept.write_text("".join(comments) + (self.folder / "stuck/latest/plan.toml").read_text())
-        verified = self.assize("corpus", "verify")
+        verified = self.assize("corpus", "verify", "--allow", "stuck")
         self.assertEqual((verified.returncode, verified.stdout.split(":")[0]), (2, "UNDECIDED"))
 
     def test_shrink_says_what_cannot_be_shrunk(self):

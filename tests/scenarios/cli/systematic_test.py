@@ -129,11 +129,11 @@ class Reports(Searches):
         self.assertEqual(round((outage[1] - outage[0]) / 1000), int(seconds))
         self.call(HELD, PROGRAM, "run", f"out/hunt/case-{number}.toml")
 
-    def test_a_loss_is_reported_and_fails_a_strict_search_with_one_fault(self):
-        output = self.search(HELD, ACKS_ONE)
+    def test_a_loss_is_reported_and_fails_the_search_with_one_fault_unless_allowed(self):
+        output = self.search(HELD, ACKS_ONE, "--allow", "lost")
         self.assertRegex(output, r"^DATA LOST: \d+ of \d+ cases lost")
         self.assertRegex(self.printed(HELD, r"Timeline of #\d+", output), "^DATA LOST")
-        self.search(VIOLATED, ACKS_ONE, "--strict", "--max-fail", "1", "--budget", "10m")
+        self.search(VIOLATED, ACKS_ONE, "--max-fail", "1", "--budget", "10m")
         self.assertEqual(self.result()["kinds"][0]["faults"], 1)
 
     def test_a_search_that_is_cut_short_does_not_pass_and_can_be_continued(self):
@@ -174,7 +174,7 @@ class Reports(Searches):
         self.write("seed = 5\n" + SCENARIO)
         self.assertIn("--seed 5 ", self.search(UNDECIDED, "--runs", "1"))
         output = self.call(VIOLATED, PROGRAM, "hunt", "coordinator_loses_decision", "--systematic",
-                           "--strict", "--shard", "1/400")
+                           "--strict", "--shard", "1/400", "--no-shrink")
         self.assertIn("because of the run without an added fault", output)
 
     def test_a_random_hunt_says_that_it_only_repeated_the_faults_of_the_scenario(self):
@@ -198,8 +198,7 @@ class Reports(Searches):
     def test_the_assertion_for_googletest_names_the_case_that_fails(self):
         test = (GTEST_PROGRAM, "--gtest_filter=EveryStep.*")
         self.call(0, *test, SCENARIO="own.toml")
-        self.write(SCENARIO.replace("config = { \"req", "config = { acks = \"1\", \"req")
-                   + '[expect]\n"durability.acked-survives" = "held"\n')
+        self.write(SCENARIO.replace("config = { \"req", "config = { acks = \"1\", \"req"))
         self.assertRegex(self.call(1, *test, SCENARIO="own.toml"), r"Case \d+ of \d+ \(pause of")
 
     def test_depth_two_attacks_the_recovery(self):
@@ -217,7 +216,7 @@ class Reports(Searches):
 class WithDefaultTimeouts(Searches):
     def test_acks_one_loses_records(self):
         self.write(DEFAULTS % 2)
-        self.search(HELD, ACKS_ONE)
+        self.search(VIOLATED, ACKS_ONE, "--no-shrink")
         self.assertTrue(self.faults_with("lost"))
 
     def test_a_producer_without_idempotence_duplicates_records(self):
@@ -227,17 +226,17 @@ class WithDefaultTimeouts(Searches):
 
     def test_a_commit_before_the_processing_skips_records(self):
         self.write(DEFAULTS % 2 + CONSUMER % "before")
-        self.search(HELD)
+        self.search(VIOLATED, "--no-shrink")
         self.assertIn(("crash of client", "OffsetCommit response"), self.faults_with("skipped"))
 
     def test_a_late_end_txn_tears_a_transaction_with_version_one(self):
         self.write(DEFAULTS % 1 + 'transactional_id = "shop"\n')
-        self.search(HELD)
+        self.search(VIOLATED, "--no-shrink")
         self.assertIn("late-end-txn", self.result()["caveats"])
 
     def test_safe_settings_have_only_known_causes(self):
         self.write(DEFAULTS % 2 + 'transactional_id = "shop"\n' + CONSUMER % "after")
-        self.search(HELD)
+        self.search(HELD, "--allow", "known-causes")
         search = self.result()["systematic"]
         self.assertTrue(search["complete"])
         self.assertNotIn("late-end-txn", self.result()["caveats"])

@@ -59,7 +59,8 @@ class AppHuntTest(ServeTest):
         self.assertEqual(again["trace_hash"], kind["trace_hash"])
         self.assertEqual(shlex.split(kind["reproduce"])[:3], ["assize", "serve", kind["plan"]])
 
-        _, result = self.hunt(1, "exactly-once", "--runs", "0", "--", *SENDER, *"abcdef")
+        _, result = self.hunt(1, "exactly-once", "--runs", "0", "--corpus",
+                              self.folder / "out/corpus", "--", *SENDER, *"abcdef")
         self.assertEqual(result["corpus"], {"still fails": 1})
         done = assize("corpus", "verify", "--corpus", self.folder / "out/corpus")
         self.assertEqual(done.returncode, 65)

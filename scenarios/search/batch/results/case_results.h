@@ -52,17 +52,21 @@ struct CaseResults {
     std::int64_t depth = 1;
     /// The command of the hunt without --from-case. The options of a case are added to it.
     std::string command = {};
-    /// True if the user has asked for the search, so that a remaining case keeps it from passing.
+    /// True unless the user has asked for a sample. A remaining case then keeps it from passing.
     bool is_required = false;
     bool lacks_second_faults = false;  // True if the hunt has ended before it listed them.
     CaseEffect without_faults = {};
     std::vector<CaseResult> cases = {};        // The case with the number N has the index N - 1.
     std::int64_t random_runs = 0;              // The runs that followed the last case.
     std::vector<std::string> not_varied = {};  // Phrases for the report.
+    /// The services of an application that have steps at which the search injects no fault.
+    std::vector<std::string> untried = {};
 
     std::int64_t count(CaseState state) const;
     std::int64_t tried() const;
-    bool is_complete() const { return tried() == std::ssize(cases) && !lacks_second_faults; }
+    bool is_complete() const {
+        return tried() == std::ssize(cases) && !lacks_second_faults && untried.empty();
+    }
     /// Records the run of the case with this index, or a random run if there is no such case.
     void add(std::uint64_t index, const Outcome& outcome);
     /// Adds the cases that another part of the hunt has run.

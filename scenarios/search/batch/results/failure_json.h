@@ -16,6 +16,7 @@ inline void members(reports::JsonMembers& json, Failure& failure) {
     json.required("unpromised", failure.why_not_guaranteed);
     json.optional("caveat", failure.caveat);
     json.if_any("responsible", failure.responsible);
+    json.optional("effect", failure.effect, !failure.effect.empty());
 }
 
 }  // namespace assize::scenarios

@@ -86,6 +86,12 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
     return commands;
 }
 
+std::int64_t undecided_runs(const HuntResult& result) {
+    std::int64_t count = 0;
+    for (const auto& [reason, open] : result.open) count += open.runs;
+    return count;
+}
+
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
     return sim::find_where(kinds, [&](const FailureKind& each) {
         return each.failure.signature == failure.signature;
@@ -124,6 +130,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.endings, part.endings);
     for (const auto& [scenario, code] : part.best_exit_codes) add_exit_code(into, scenario, code);
     add_counts(into.corpus, part.corpus);
+    add_counts(into.violations, part.violations);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {
         if (const auto* runs = sim::lookup(part.caveats, id))
@@ -151,6 +158,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     if (part.sessions) {
         SessionCounts& sessions = into.sessions ? *into.sessions : into.sessions.emplace();
         sessions.is_app_unchecked |= part.sessions->is_app_unchecked;
+        if (sessions.gap.empty()) sessions.gap = part.sessions->gap;
         sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
         sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
     }

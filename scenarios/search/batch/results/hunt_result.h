@@ -118,6 +118,7 @@ struct SessionCounts {
     std::set<std::string> unchecked = {};  // Sentences that say what was not checked.
     std::set<std::string> notes = {};
     bool is_app_unchecked = false;  // See Verdict::is_app_unchecked.
+    std::string gap = {};  // Says which program no fault has tested, if the hunt needs that.
 };
 
 /// The result of a hunt, which may still be in progress.
@@ -171,7 +172,12 @@ struct HuntResult {
     /// inconclusive run. The keys are, respectively, kLossExample, kCaveatExample followed by the
     /// id of the cause, and the keys of `open`.
     std::map<std::string, ExampleRun> examples = {};
+    /// For each guarantee that was exercised, the number of runs that violated it.
+    std::map<std::string, std::int64_t> violations = {};
 };
+
+/// Returns the number of runs that had no failure, but could not be fully checked.
+std::int64_t undecided_runs(const HuntResult& result);
 
 /// Returns the kind that has the failure's signature, or null if there is no such kind.
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);

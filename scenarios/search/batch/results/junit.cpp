@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "reports/story/run_document.h"
+#include "reports/words/sentences.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios {
@@ -100,10 +101,10 @@ std::string to_junit(const JunitSuite& suite) {
     return text.str();
 }
 
-std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
-                     const std::string& git, const std::string& trouble) {
-    std::vector<std::string> names = properties;
-    names.insert(names.end(), {kCrashProperty, kDeterminismProperty});
+std::string to_junit(const HuntResult& result, const std::string& git, const std::string& trouble) {
+    std::vector<std::string> names = sim::keys_of(result.violations);
+    names.emplace_back(kCrashProperty);
+    if (!result.sessions) names.emplace_back(kDeterminismProperty);
     for (const FailureKind& kind : result.kinds) {
         if (!sim::contains(names, kind.failure.property)) {
             names.push_back(kind.failure.property);
@@ -122,6 +123,13 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
         auto& outcomes = suite.cases.emplace_back(JunitCase{name}).outcomes;
         for (const FailureKind& kind : result.kinds) {
             if (kind.failure.property == name) outcomes.push_back(junit_outcome_of(kind));
+        }
+        if (const auto runs = sim::value_or(result.violations, name, 0);
+            outcomes.empty() && runs > 0) {
+            outcomes.push_back(
+                {"skipped",
+                 fmt::format("violated in {}, which is accepted{}", reports::count_of(runs, "run"),
+                             result.kinds.empty() ? "" : " or part of a failure")});
         }
         if (outcomes.empty() && !trouble.empty()) outcomes.push_back({"skipped", trouble});
     }

@@ -32,15 +32,15 @@ struct JunitSuite {
 /// Returns a JUnit XML file that Jenkins, GitLab and GitHub Actions can read.
 std::string to_junit(const JunitSuite& suite);
 
-/// Returns the JUnit file for a hunt. It has one test case for each guarantee, and the test cases
-/// "crash" and "determinism". Each reason why runs could not be fully checked adds a skipped test
-/// case, such as "undecided: order.key".
+/// Returns the JUnit file for a hunt. It has one test case for each guarantee that a run has
+/// exercised, and the test cases "crash" and "determinism". A violated guarantee is skipped if no
+/// failure has its name. Each reason why runs could not be fully checked adds a skipped test case,
+/// such as "undecided: order.key".
 ///
 /// `trouble` is normally empty. It describes a problem of the hunt itself, for example that the
 /// hunt was killed. If `trouble` is set, the file gets an additional test case named "hunt" with
 /// this error. Guarantees without a failure are then reported as skipped, so that a killed or
 /// inconclusive hunt does not appear to have passed.
-std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
-                     const std::string& git, const std::string& trouble);
+std::string to_junit(const HuntResult& result, const std::string& git, const std::string& trouble);
 
 }  // namespace assize::scenarios

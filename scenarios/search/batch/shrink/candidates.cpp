@@ -23,6 +23,8 @@ constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .r
                                            {round_send_times},
                                            {remove_faults_and_reseed}};
 
+}  // namespace
+
 bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     // Without this rule, shrinking could add and remove the same replicas forever.
     if (loses_third_replica(plan, candidate)) return false;
@@ -42,10 +44,9 @@ bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
     };
     return candidate.topics == plan.topics && candidate.consumers == plan.consumers &&
            candidate.pipelines == plan.pipelines &&
+           candidate.share_consumers == plan.share_consumers &&
            without_sends(candidate.producers) == without_sends(plan.producers);
 }
-
-}  // namespace
 
 Candidates::Candidates(Plan plan, Options options) : plan_(std::move(plan)), options_(options) {}
 

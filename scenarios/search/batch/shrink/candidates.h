@@ -16,6 +16,9 @@ enum class Fixed : std::uint8_t {
     kClusterAndClients,  // The topics are also fixed. The records that producers send can change.
 };
 
+/// Returns true if the parts that `fixed` names are the same in both plans.
+bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed);
+
 /// A lazy sequence of simpler variations of a plan, used by shrink() and by RapidCheck. Each
 /// candidate differs from the plan, and may be invalid. To remove the faults, for example, the
 /// sequence first tries to remove all of them. It then tries each half, each quarter, and so on

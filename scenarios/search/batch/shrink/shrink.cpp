@@ -9,8 +9,10 @@
 #include <variant>
 
 #include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/experiments/minimise.h"
 #include "scenarios/search/batch/results/hunt_result.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/shrink/removal.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "sim/native/os/stopwatch.h"
@@ -34,8 +36,7 @@ public:
     struct Hit {
         std::size_t index;
         Failure failure;
-        std::uint64_t events;
-        std::vector<std::int64_t> idle_faults;  // See Outcome::idle_faults.
+        Outcome outcome;
     };
     /// Sets the expected number of events. Later runs are stopped if they take far more events.
     void expect_events(std::uint64_t events);
@@ -87,12 +88,12 @@ std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const s
                                                  const ShrinkOptions& options) {
     if (options.keeps) {
         if (!options.keeps(outcome)) return std::nullopt;
-        return VariationRunner::Hit{0, {}, outcome.stats.events, outcome.idle_faults};
+        return VariationRunner::Hit{0, {}, outcome};
     }
     const auto found = std::ranges::find_if(
         outcome.failures, [&](const Failure& failure) { return failure.signature == kind; });
     if (found == outcome.failures.end()) return std::nullopt;
-    return VariationRunner::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
+    return VariationRunner::Hit{0, *found, outcome};
 }
 
 /// Returns a hash of the plan's TOML text, or std::nullopt if that text is not a valid plan file.
@@ -105,9 +106,7 @@ std::optional<std::uint64_t> hash_of(const Plan& plan) {
 }
 
 VariationRunner::VariationRunner(std::string kind, const ShrinkOptions& options)
-    : kind_(std::move(kind)), limits_(options.limits), options_(options) {
-    limits_.judged = options.judged;
-}
+    : kind_(std::move(kind)), limits_(options.limits), options_(options) {}
 
 void VariationRunner::expect_events(std::uint64_t events) {
     limits_.max_events = std::min(limits_.max_events, 3 * events + 100'000);
@@ -171,7 +170,7 @@ std::optional<VariationRunner::Hit> VariationRunner::first_failing(std::span<con
         const std::vector<std::optional<Key>> keys = run(some, Until::kFirstFailure);
         for (std::size_t i = 0; i < keys.size() && count_ < options_.max_tries; ++i) {
             const Hit* hit = hit_of(keys[i]);
-            if (hit) return Hit{begin + i, hit->failure, hit->events, hit->idle_faults};
+            if (hit) return Hit{begin + i, hit->failure, hit->outcome};
         }
     }
     return std::nullopt;
@@ -305,21 +304,21 @@ Shrunk Shrinker::go() {
 bool Shrinker::fails_at_all() {
     const auto hit = runner_.first_failing(std::span(&shrunk_.plan, 1));
     if (!hit) return false;
-    runner_.expect_events(hit->events);
+    runner_.expect_events(hit->outcome.stats.events);
     take(*hit);
-    shrunk_.events_at_first = hit->events;
+    shrunk_.events_at_first = shrunk_.events;
     return true;
 }
 
 /// Records the run of the smallest plan so far. A fault without a direct effect may still be
-/// needed, because it changes the order of events. Such a fault is marked as optional so that
-/// `assize run` accepts the plan. Marking it does not change any event.
+/// needed, because it changes the order of events.
 void Shrinker::take(const VariationRunner::Hit& hit) {
     shrunk_.failure = hit.failure;
-    shrunk_.events = hit.events;
-    for (const std::int64_t fault : hit.idle_faults) {
-        shrunk_.plan.faults[static_cast<std::size_t>(fault)].optional = true;
-    }
+    shrunk_.events = hit.outcome.stats.events;
+    mark_saved_faults(shrunk_.plan, hit.outcome);
+    // If the failure needs no record, its fix must pass without one.
+    if (expected_sends(shrunk_.plan.producers) == 0)
+        shrunk_.plan.policy.allowed.emplace(checkers::kUnchecked);
 }
 
 bool Shrinker::remove_unneeded_faults() {

@@ -39,7 +39,6 @@ struct ShrinkOptions {
     /// Called after each successful step with the smallest plan so far.
     std::function<void(const Shrunk& so_far)> on_progress = {};
     int wall_seconds = 60;  // After this time, the smallest plan so far is returned.
-    Judged judged = Judged::kGuarantees;
     Fixed fixed = Fixed::kNothing;
     /// If set, this function decides from a run's outcome whether to keep a shrinking step. The
     /// failures of the run are then ignored.
@@ -52,8 +51,8 @@ struct ShrinkOptions {
 /// Removes the faults, clients, records, partitions, nodes and settings that the failure does not
 /// need, prefers ordinary events (see ordinary.h), and then shortens times. Each step preserves the
 /// property and the signature of the failure, so the cause stays the same, whether it is known or
-/// not. Faults that remain but have no effect are marked as optional. Requires: The plan fails with
-/// `failure`.
+/// not. The faults that remain are marked as in mark_saved_faults().
+/// Requires: The plan fails with `failure`.
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options);
 
 }  // namespace assize::scenarios

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "scenarios/plan/event_kinds.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "sim/containers.h"
 #include "sim/random.h"
 #include "sim/stable_sort.h"
@@ -51,8 +52,7 @@ Plan with_room_for_faults(Plan plan, sim::Duration phase) {
         if (kind_of(each.action).lasting == model::Lasting::kUntilEnd)
             each.lasts = std::min(each.lasts.value_or(rest), rest);
     }
-    std::erase_if(plan.expect, [](auto& each) { return each.second != checkers::Status::kHeld; });
-    plan.expected_caveats.clear();
+    drop_expected_violations(plan);
     return plan;
 }
 
@@ -134,8 +134,9 @@ Plan FaultCases::plan(std::uint64_t index) const {
         plan.faults.push_back(cases_[index].fault.plan);
     }
     // In a real application, a message may not come again, and that is no error of the plan.
-    if (index >= cases_.size() || rules_.is_for_application()) {
-        for (FaultPlan& each : plan.faults) each.optional = true;
+    for (FaultPlan& each : plan.faults) {
+        if (index >= cases_.size()) each.optional = true;
+        if (rules_.is_for_application()) each.saved = !each.optional;
     }
     return plan;
 }

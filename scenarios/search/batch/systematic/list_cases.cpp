@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 
 namespace assize::scenarios {
@@ -72,14 +73,14 @@ sim::Result<ListedCases, Outcome> list_cases(const Plan& plan,
     extend_traffic(base, plan.phases.faults, endless);
     base.phases.after_recovery = plan.phases.after_recovery.value_or(kAfterRecovery);
 
-    Plan first = base;
-    first.faults = plan.faults;
-    first.phases = plan.phases;
+    Plan first = plan;
+    first.producers = base.producers;
     options.limits.steps = ListedSteps::kAll;
     Outcome outcome = run_in_worker(first, options);
     using enum Outcome::Ending;
     if (!outcome.has_verdict() || outcome.ending == kIdleFault || outcome.ending == kNothingRan)
         return sim::Failure(std::move(outcome));
+    base.policy = with_allowed_violations(plan, outcome).policy;
     FaultCases cases(std::move(base), std::move(rules), outcome.steps);
     const bool needs_pairs = depth > 1 && !(only_index && *only_index < cases.all().size());
     if (needs_pairs && !add_recovery_cases(cases, last_step, options))

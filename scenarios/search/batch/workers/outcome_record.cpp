@@ -48,6 +48,9 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("has_random_faults", outcome.has_random_faults);
     json.required("steps", outcome.steps);
     json.required("coverage", outcome.coverage);
+    json.required("effective_faults", outcome.effective_faults);
+    json.required("held", outcome.held);
+    json.required("violated", outcome.violated);
 }
 
 std::string to_record(Outcome outcome) {

@@ -12,10 +12,12 @@
 
 #include "checkers/core/property_table.h"
 #include "reports/words/quoting.h"
+#include "reports/words/sentences.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/search/batch/run_jobs.h"
+#include "scenarios/search/batch/saved_plan.h"
 #include "scenarios/search/hunt/app/observed_requests.h"
 #include "scenarios/search/hunt/app/session_faults.h"
 #include "scenarios/search/hunt/app/shrink_by_sessions.h"
@@ -59,6 +61,7 @@ public:
 private:
     std::optional<NoHunt> learn();
     void make_cases(const HuntedSession& first, const checkers::ClientsSummary& seen);
+    void note_untried_services(const HuntedSession& first);
     void search();
     bool start_next();
     bool list_recoveries();
@@ -192,6 +195,8 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     if (!seen || seen->requests.empty()) {
         return reject("COMMAND sent no request in the first session", kNothingRanStatus);
     }
+    if (!outcome.failures.empty() && outcome.failures.front().property == kCommandProperty)
+        return reject("COMMAND failed in the first session, which has no added faults", 1);
     if (!outcome.failures.empty()) {
         result().sessions->notes.insert("the first session failed, so no faults were added");
         add(first);
@@ -213,6 +218,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     result().sessions->is_app_unchecked = first->summary->verdict.is_app_unchecked;
     result().sessions->unchecked = unchecked_in(*first);
     make_cases(*first, *seen);
+    note_untried_services(*first);
     result().systematic->without_faults = effect_of_case(outcome);
     return std::nullopt;
 }
@@ -228,11 +234,40 @@ void ApplicationHunt::make_cases(const HuntedSession& first, const checkers::Cli
                         (wanted * kBudgetsForFault - 1) / (60 * speed_) + 1, wanted));
     }
     // The faults phase lasts until the end of the session.
-    cases_.emplace(with_room_for_faults(first_plan_, sim::Duration::seconds(3'600)),
+    const Plan base = with_allowed_violations(first_plan_, outcome_of(first, hunt_.of_run));
+    cases_.emplace(with_room_for_faults(base, sim::Duration::seconds(3'600)),
                    with_faults_up_to(rules, sim::Duration::seconds(most)), usual_steps_);
     CaseResults& results = result().systematic.emplace(hunt_.systematic->cases);
     results.lacks_second_faults = results.depth > 1;
     describe_cases(*cases_, hunt_, results);
+}
+
+/// The cases have only the steps of the copies, so they test a service only as a server of these.
+void ApplicationHunt::note_untried_services(const HuntedSession& first) {
+    const auto connections = connections_in(first.run);
+    CaseResults& results = *result().systematic;
+    std::string gap;
+    for (const ServicePlan& service : first_plan_.app->services) {
+        bool is_client = false;
+        bool is_server = false;
+        bool serves_copy = false;
+        for (const auto& [client, server] : connections) {
+            is_client |= client == service.process();
+            if (server != service.process()) continue;
+            serves_copy |= is_name_of_copy(client);
+            is_server |= serves_copy || find_service(first_plan_.app, client);
+        }
+        if (is_client || !serves_copy) results.untried.push_back("the service " + service.name);
+        // In real time, a program can connect to a service's own port, where no fault reaches it.
+        if (!is_exact_ && service.has_port() && !is_client && !is_server) {
+            gap = fmt::format("the application never connected to the service {} at the port in {}",
+                              service.name, variable_of(service, "PORT"));
+        }
+    }
+    if (gap.empty() && results.is_required && !results.untried.empty())
+        gap = "the hunt cannot try the steps of " + reports::listed(results.untried);
+    if (!first.summary->verdict.policy.allowed.contains(checkers::kUnchecked))
+        result().sessions->gap = gap;
 }
 
 // --- The search.
@@ -376,6 +411,9 @@ void ApplicationHunt::add_case(const HuntedSession& session, Outcome outcome) {
     for (std::int64_t i = own; session.summary && i < std::ssize(session.plan.faults); ++i) {
         if (!sim::contains(session.summary->faults_fired, i + 1)) outcome.idle_faults.push_back(i);
     }
+    if (session.summary && outcome.undecided.empty() && cases_ && !outcome.idle_faults.empty() &&
+        jobs_.case_of(session.job) < cases_->all().size())
+        outcome.undecided = "the fault of the case had no effect";
     findings_.add_fresh(jobs_.seed(session.job), outcome);
     // A case that the end of the budget has cut off must be tried again.
     const std::uint64_t index = jobs_.case_of(session.job);
@@ -411,7 +449,12 @@ void ApplicationHunt::shrink(std::size_t kind, const std::shared_ptr<HuntedSessi
     const auto has_time = [&](const TriedPlan& like, int rounds) {
         return left_ns() > like.example->wall_ns * rounds + pool_.pace_ns() * confirmations_;
     };
-    const TriedPlan found{.plan = effective_plan(*session), .example = session};
+    const Outcome failed = outcome_of(*session, hunt_.of_run);
+    const Plan saved = plan_to_save(session->plan, hunt_.of_run, failed);
+    const auto is_effective = [&](std::size_t i) {
+        return !session->summary || saved.faults[i].saved;
+    };
+    const TriedPlan found{.plan = with_only_faults(saved, is_effective), .example = session};
     // Shrink another plan only if the saved plan is unreliable and time remains.
     const bool is_reliable =
         result().kinds[kind].failed_tries >= (is_exact_ ? 1 : kReliableSessions);
@@ -438,7 +481,7 @@ void ApplicationHunt::shrink(std::size_t kind, const std::shared_ptr<HuntedSessi
                .failure = *std::ranges::find(outcome.failures, signature, &Failure::signature),
                .tries = result().repeated - before,
                .events = outcome.stats.events,
-               .events_at_first = outcome_of(*found.example, hunt_.of_run).stats.events});
+               .events_at_first = failed.stats.events});
     describe(kind, best);
 }
 

@@ -33,10 +33,10 @@ struct NoHunt {
 };
 
 /// Hunts for failures of a real application. First runs one session to learn which requests the
-/// application sends. Then runs the plans of the corpus, the cases of a systematic search, and
-/// sessions with random faults. A new kind of failure is shrunk immediately, while the search
-/// continues. If the first session fails, the hunt ends. Sessions that still run when the budget
-/// ends are stopped and judged.
+/// application sends. Then runs the plans of the corpus, the cases of a systematic search, and,
+/// with a limit, sessions with random faults. A new kind of failure is shrunk immediately, while
+/// the search continues. If the first session fails, the hunt ends. Sessions that still run when
+/// the budget ends are stopped and judged.
 ///
 /// outcome_of() defines the kinds of failure. Only one run folder is kept for each kind, and one
 /// for each example in HuntResult::examples.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <string>
 #include <tuple>
@@ -84,6 +85,21 @@ sim::Instant end_of_work(const std::filesystem::path& run) {
     return sim::Instant::never();
 }
 
+/// Calls `visit` for each event until the application has done its work, or is being stopped.
+void visit_events_of_test(const std::filesystem::path& run,
+                          const std::function<void(const reports::EventLog&, std::size_t)>& visit) {
+    const sim::Instant end = end_of_work(run);
+    // Read one frame at a time, because the trace of a busy application does not fit in memory.
+    auto trace = reports::TraceFrames::open(run / kTraceFile);
+    for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
+        const auto log = trace->read(frame, {});
+        for (std::size_t i = 0; log && i < log->size(); ++i) {
+            if (log->is<model::AppEnded>(i) || (*log)[i].at > end) return;
+            visit(*log, i);
+        }
+    }
+}
+
 }  // namespace
 
 std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
@@ -108,21 +124,24 @@ std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
 std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
                                           std::optional<std::int64_t> after_fault) {
     SessionSteps steps;
-    const sim::Instant end = end_of_work(run);
-    // Read one frame at a time, because the trace of a busy application does not fit in memory.
-    auto trace = reports::TraceFrames::open(run / kTraceFile);
-    for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
-        const auto log = trace->read(frame, {});
-        for (std::size_t i = 0; log && i < log->size(); ++i) {
-            if (log->is<model::AppEnded>(i) || (*log)[i].at > end) return steps.samples();
-            if (log->is<model::FaultBegan>(i) &&
-                log->number(i, &model::FaultBegan::fault) == after_fault)
-                after_fault.reset();
-            if (log->is<model::AppMessage, model::ServiceMessage>(i))
-                steps.add(*log, i, !after_fault);
-        }
-    }
+    visit_events_of_test(run, [&](const reports::EventLog& log, std::size_t i) {
+        if (log.is<model::FaultBegan>(i) && log.number(i, &model::FaultBegan::fault) == after_fault)
+            after_fault.reset();
+        if (log.is<model::AppMessage, model::ServiceMessage>(i)) steps.add(log, i, !after_fault);
+    });
     return steps.samples();
+}
+
+std::set<std::pair<std::string, std::string>> connections_in(const std::filesystem::path& run) {
+    using model::ServiceMessage;
+    std::set<std::pair<std::string, std::string>> all;
+    visit_events_of_test(run, [&](const reports::EventLog& log, std::size_t i) {
+        if (log.is<model::AppMessage>(i)) all.emplace(log.process_of(i), "");
+        if (!log.is<ServiceMessage>(i)) return;
+        all.emplace(log.text(i, &ServiceMessage::client).value_or(""),
+                    log.text(i, &ServiceMessage::service).value_or(""));
+    });
+    return all;
 }
 
 }  // namespace assize::scenarios

@@ -6,6 +6,9 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "scenarios/search/batch/systematic/steps.h"
@@ -20,5 +23,9 @@ std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run);
 /// `after_fault` is an index in Plan::faults, the steps before that fault are left out.
 std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
                                           std::optional<std::int64_t> after_fault = std::nullopt);
+
+/// Returns the process of each program that sent a request, with the process of the service that
+/// received it. For a request to Kafka, the second name is empty.
+std::set<std::pair<std::string, std::string>> connections_in(const std::filesystem::path& run);
 
 }  // namespace assize::scenarios

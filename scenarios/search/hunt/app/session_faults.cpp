@@ -128,7 +128,7 @@ Plan with_only_faults(Plan plan, const std::function<bool(std::size_t)>& is_kept
 
 bool may_stop_application(const FaultPlan& fault) {
     const auto* message = std::get_if<fault::Message>(&fault.action);
-    return message && message->error == kFatalError && fault.optional;
+    return message && message->error == kFatalError && (fault.optional || fault.saved);
 }
 
 std::string kind_in_words(FaultAction action) {

@@ -91,6 +91,15 @@ std::optional<checkers::ClientOutage> longest_wait_of_readers(const checkers::Ve
     return longest;
 }
 
+/// Returns true if COMMAND has failed, and neither Assize nor a service or the setup has ended it.
+bool has_failed_by_itself(const HuntedSession& session) {
+    if (!session.summary || session.was_cut_off) return false;
+    const auto& failure = session.summary->verdict.command_failure;
+    return failure && !failure->was_stopped &&
+           failure->exit_status != static_cast<int>(ExitCode::kUnavailable) &&
+           failure->exit_status != static_cast<int>(ExitCode::kNothingRan);
+}
+
 }  // namespace
 
 HuntedSession::~HuntedSession() {
@@ -209,16 +218,17 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     outcome.run_impact.longest_read_outage = longest_wait_of_readers(verdict);
     for (const FaultPlan& each : effective_plan(session).faults)
         outcome.fired.push_back(kind_in_words(each.action));
-    for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
-    outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+    for (const std::int64_t number : session.summary->faults_fired)
+        outcome.effective_faults.push_back(number - 1);
+    take_verdict(outcome, verdict, limits, [&](const checkers::PropertyVerdict& each) {
         return signature_in(session, each.name);
     });
     std::erase_if(outcome.failures, [&](const Failure& each) {
-        if (is_about_application(each.property) && !outcome.caveats.empty()) {
-            outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
-            return true;
-        }
-        if (each.property != "app.progress" || !may_have_given_up(session)) return false;
+        const bool is_command = each.property == kCommandProperty;
+        if (is_command && !has_failed_by_itself(session)) return true;
+        const bool is_stall =
+            each.property == "app.progress" || each.effect == checkers::effect::kStuck;
+        if (!(is_stall || is_command) || !may_have_given_up(session)) return false;
         outcome.why = "no progress after an error at which an application may give up";
         return true;
     });
@@ -239,7 +249,7 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
         outcome.why = checkers::why_undecided(verdict);
         if (session.exit_status == static_cast<int>(ExitCode::kBadInput))
             outcome.ending = kIdleFault;
-    } else if (outcome.why.empty() && session.exit_status != 0 && outcome.caveats.empty()) {
+    } else if (outcome.why.empty() && session.exit_status != 0) {
         outcome.why = fmt::format("exit code {} of the session", session.exit_status.value_or(-1));
     } else if (outcome.why.empty()) {
         outcome.ending = kHeld;
@@ -250,7 +260,7 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
 bool may_have_given_up(const HuntedSession& session) {
     const checkers::PropertyVerdict* progress =
         session.summary ? session.summary->verdict.find(checkers::Property::kAppProgress) : nullptr;
-    return progress && progress->has_violation() &&
+    return ((progress && progress->has_violation()) || has_failed_by_itself(session)) &&
            std::ranges::any_of(effective_plan(session).faults, may_stop_application);
 }
 

@@ -97,9 +97,8 @@ private:
 /// separates the sessions that violate client.protocol, because their failures have another cause,
 /// and the stalls of different kinds of work.
 ///
-/// The application is not blamed in the following cases, and the session is undecided:
-/// - A known cause in Kafka violated a guarantee.
-/// - The application stopped making progress after an error that allows it to give up.
+/// The application is not blamed if it stopped making progress after an error that allows it to
+/// give up. The session is then undecided.
 ///
 /// A session that was cut off can have failures. Otherwise it is undecided.
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits);

@@ -56,9 +56,15 @@ TEST_F(Corpus, gives_back_what_was_kept) {
     EXPECT_EQ(kept.failure.signature, kLost.signature);
     EXPECT_EQ(kept.failure.observed, "nothing at all");
     EXPECT_TRUE(kept.is_open());
+    EXPECT_EQ(kept.plan, small_plan());
+}
+
+TEST_F(Corpus, does_not_let_a_plan_expect_its_failure) {
     Plan plan = small_plan();
     plan.expect = {{kLost.property, checkers::Status::kViolated}};
-    EXPECT_EQ(kept.plan, plan);
+    ASSERT_TRUE(keep(folder_, plan, kLost));
+    EXPECT_TRUE(only().is_open());
+    EXPECT_EQ(only().plan, small_plan());
 }
 
 TEST_F(Corpus, replaces_an_older_plan_of_the_same_failure) {
@@ -67,7 +73,7 @@ TEST_F(Corpus, replaces_an_older_plan_of_the_same_failure) {
     EXPECT_EQ(read_corpus(folder_)->size(), 1u);
 }
 
-TEST_F(Corpus, keeps_crashes_which_no_plan_can_expect) {
+TEST_F(Corpus, keeps_crashes) {
     ASSERT_TRUE(keep(folder_, small_plan(),
                      {.property = "crash", .signature = "crash-1", .summary = "it crashed"}));
     EXPECT_TRUE(only().is_open());

@@ -23,7 +23,8 @@ HuntResult result_with(std::string summary) {
                        .seeds = {57},
                        .trace_hash = 0xfedcba9876543210}},
             .trace_hash = 0xffffffffffffffff,
-            .parts = {{.command = "assize hunt", .shard = {1, 4}, .runs = 100, .has_ended = true}}};
+            .parts = {{.command = "assize hunt", .shard = {1, 4}, .runs = 100, .has_ended = true}},
+            .violations = {{"order.key", 1}, {"order.partition", 0}}};
 }
 
 TEST(HuntJson, gives_the_same_result_again) {
@@ -41,16 +42,22 @@ TEST(HuntJson, is_rejected_with_the_name_of_the_file) {
     }
 }
 
-TEST(JUnit, has_a_test_for_each_property) {
-    const std::string xml =
-        to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", "");
+TEST(JUnit, has_a_test_for_each_exercised_guarantee) {
+    const std::string xml = to_junit(result_with("x"), "1f3c9aa", "");
     EXPECT_NE(xml.find(R"(tests="5" failures="1" errors="0" skipped="1")"), std::string::npos);
     EXPECT_NE(xml.find(R"(<failure message="x" type="order.key-12345678">)"), std::string::npos);
     EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a" />)"), std::string::npos);
 }
 
+TEST(JUnit, does_not_pass_a_guarantee_whose_violations_are_accepted) {
+    HuntResult result = result_with("x");
+    result.kinds.clear();
+    EXPECT_NE(to_junit(result, "1f3c9aa", "").find("<skipped message=\"violated in 1 run, which"),
+              std::string::npos);
+}
+
 TEST(JUnit, has_a_skipped_test_for_undecided_runs) {
-    const std::string xml = to_junit(result_with("x"), {}, "1f3c9aa", "");
+    const std::string xml = to_junit(result_with("x"), "1f3c9aa", "");
     EXPECT_NE(xml.find(R"(name="undecided: order.key">)"), std::string::npos);
     EXPECT_NE(
         xml.find(R"(<skipped message="2 of 100 runs could not be fully checked">order.key: x<)"),
@@ -58,14 +65,13 @@ TEST(JUnit, has_a_skipped_test_for_undecided_runs) {
 }
 
 TEST(JUnit, skips_what_has_not_failed_while_the_hunt_runs) {
-    const std::string xml = to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa",
-                                     "the hunt has not ended");
+    const std::string xml = to_junit(result_with("x"), "1f3c9aa", "the hunt has not ended");
     EXPECT_NE(xml.find(R"(tests="6" failures="1" errors="1" skipped="4")"), std::string::npos);
 }
 
 TEST(JUnit, has_only_characters_of_xml) {
     const auto message = [](std::string summary) {
-        const std::string xml = to_junit(result_with(std::move(summary)), {}, "1f3c9aa", "");
+        const std::string xml = to_junit(result_with(std::move(summary)), "1f3c9aa", "");
         const std::size_t begin = xml.find("<failure message=\"") + 18;
         return xml.substr(begin, xml.find('"', begin) - begin);
     };

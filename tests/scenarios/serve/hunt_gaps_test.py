@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+"""A hunt in an application does not pass what it has not tested."""
+
+import json
+import platform
+import shlex
+import socket
+import sys
+import unittest
+from pathlib import Path
+
+from serving import DEBIAN_PYTHON, HERE, ServeTest, assize
+
+# It writes its arguments to Kafka. After a restart, it writes all of them again.
+SENDER = f"""
+import os, sys
+sys.path.append({str(HERE)!r})
+from own_client import batch, write_to_leader
+ports = [int(each.split(":")[1]) for each in os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")]
+for value in sys.argv[1:]:
+    write_to_leader(ports, batch(value.encode()))
+    with open(os.environ["ASSIZE_REPORT"], "a") as report:
+        report.write(f"accepted {{value}}\\n")
+"""
+APP = """
+[app]
+identity = { orders = "value" }
+[[app.delivery]]
+to = "orders"
+guarantee = "at-least-once"
+"""
+EXACTLY_ONCE = "--set=app.delivery.0.guarantee=exactly-once"
+# It writes to Kafka, so it has steps of its own.
+SECOND = f"""
+[[app.service]]
+name = "second"
+command = "exec {DEBIAN_PYTHON} -BS sender.py from-second"
+"""
+CACHE = """
+[[app.service]]
+name = "cache"
+command = "exec %s -m http.server --bind 127.0.0.1 %d"
+ready = { port = %d }
+"""
+
+
+class HuntGaps(ServeTest):
+    def hunt(self, exit_code: int, tables: str, *options, values="ab", before="") -> str:
+        (self.folder / "sender.py").write_text(SENDER + "import time; time.sleep(1e6)")
+        self.command = ["--", DEBIAN_PYTHON, "-BS", "-c", before + SENDER, *values]
+        done = assize("hunt", self.scenario(tables), "--seed", 1, "-j", 1, "--allow-commands",
+                      "--out", self.folder / "out", *options, *self.command)
+        self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
+        self.result = json.loads((self.folder / "out/hunt.json").read_text())
+        return done.stdout + done.stderr
+
+    def test_an_application_that_declares_nothing_is_undecided(self):
+        options = "--virtual-time", "--runs", 1
+        self.assertIn("[app]", self.hunt(2, "[app]", *options))
+        self.hunt(0, "[app]", *options, "--allow", "unchecked")
+
+    def test_a_hunt_without_limits_tries_all_cases_and_a_sample_says_so(self):
+        output = self.hunt(0, APP, "--virtual-time", "--runs", 2, values="a")
+        self.assertRegex(output, r"\APASSED: 2 of \d+ cases .*\(only a sample\)\n")
+        output = self.hunt(0, APP, "--virtual-time", "--from-case", 3, values="a")
+        self.assertRegex(output, r"\APASSED: all \d+ cases")
+        self.assertTrue(self.result["systematic"]["complete"])
+        self.assertEqual(self.result["systematic"]["random_runs"], 0)
+
+    def test_a_service_whose_steps_were_not_tried_is_named_and_keeps_the_hunt_incomplete(self):
+        wait = "import time; time.sleep(1)\n"
+        output = self.hunt(0, APP + SECOND, "--virtual-time", "--runs", 1, before=wait)
+        self.assertRegex(output, r"\APASSED: .*not the steps of the service second")
+        last = self.result["systematic"]["cases"]
+        output = self.hunt(2, APP + SECOND, "--virtual-time", "--from-case", last, "--out",
+                           self.folder / "rest", before=wait)
+        self.assertRegex(output, r"\AINCOMPLETE: (?s:.*)cannot try the steps of the service second")
+
+    def test_a_service_that_is_used_at_its_own_port_in_real_time_is_not_tested(self):
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            port = free.getsockname()[1]
+        use = ("import os, socket\nwith socket.create_connection(('127.0.0.1', int(%s))) as to:\n"
+               "    to.sendall(b'HEAD / HTTP/1.0\\r\\n\\r\\n'); to.recv(1)\n")
+        arguments = APP + CACHE % (DEBIAN_PYTHON, port, port), "--runs", 1
+        self.assertIn("never connected to the service cache at the port in CACHE_PORT",
+                      self.hunt(2, *arguments, before=use % port))
+        self.hunt(0, *arguments, before=use % "os.environ['CACHE_PORT']")
+
+    def test_a_saved_fault_that_does_not_occur_makes_the_session_undecided(self):
+        self.hunt(1, APP, EXACTLY_ONCE, "--virtual-time", "--runs", 8, "--max-fail", 1,
+                  "--no-shrink", values="abcdef")
+        (kind,) = self.result["kinds"]
+        serve = [*shlex.split(kind["reproduce"])[1:]]
+        serve[1:1] = "--out", self.folder / "again"
+        self.assertEqual(assize(*serve).returncode, 1)
+        # With one record, the application never reaches the request at which the fault starts.
+        for plan in kind["plan"], Path(kind["run"], "plan.toml"):
+            serve[3] = plan
+            done = assize(*serve[:-5])
+            self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+            self.assertIn("saved failure needs", " ".join(done.stdout.split()))
+        self.assertIn("corpus is undecided",
+                      self.hunt(2, APP, EXACTLY_ONCE, "--virtual-time", "--runs", 0, "--corpus",
+                                self.folder / "out/corpus", values="a"))
+
+
+if __name__ == "__main__":
+    if platform.machine() != "x86_64":
+        print("skipped: the supervisor needs x86-64")
+        sys.exit(77)
+    unittest.main()

@@ -130,7 +130,13 @@ std::optional<Input> AppWatch::end_after_watching(const State& state, model::App
     }
     for (const ResultPlan& each : app.results)
         longest = std::max(longest, each.within.value_or(usual));
-    if (clients_.calm_for() >= scaled(longest) || clients_.fault_driver().has_active_fault())
+    sim::Duration calm = clients_.calm_for();
+    // With work left, an output is lost only if that time has also passed since its commit.
+    if (state.wait_for_outputs && !end.is_complete) {
+        const sim::Instant now = clients_.world().simulation().now();
+        calm = std::min(calm, clients_.recorder().activity().progress().stalled_for(now));
+    }
+    if (calm >= scaled(longest) || clients_.fault_driver().has_active_fault())
         return Application::input_of(end);
     if (std::exchange(is_only_watching_, true)) return std::nullopt;
     return Input{Input::Kind::kOnlyWatching};

@@ -126,7 +126,7 @@ class SecureCluster(SecureTest):
     def test_the_files_of_java_and_librdkafka_log_in_and_each_refusal_has_its_reason(self):
         server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-512"')
         for name in "java.properties", "librdkafka.properties":
-            self.assert_logs_in(server, server.config / name)
+            self.assert_logs_in(server, server.user("operator") / name)
         alice = server.user("alice")
         for config, words in ((alice, "needs the ACL DescribeConfigs"),
                               (self.changed(alice, {PASSWORD: "a-wrong-guess"}), "login failed"),
@@ -140,7 +140,7 @@ class SecureCluster(SecureTest):
 
     def test_a_certificate_logs_in_from_pem_from_pkcs12_and_from_the_properties_themselves(self):
         server = self.secure('protocol = "ssl"')
-        own = settings_in(server.config)
+        own = settings_in(server.user("operator"))
         ca, certificate, key = (own[f"ssl.{it}.location"] for it in ("ca", "certificate", "key"))
         export = ["openssl", "pkcs12", "-export", "-passout", f"pass:{PASSWORD}", "-out"]
         run(export, self.folder / "key.p12", "-in", certificate, "-inkey", key)
@@ -154,7 +154,7 @@ class SecureCluster(SecureTest):
                                ("keystore.certificate.chain", certificate)):
                 with open(path) as pem:
                     print(f"ssl.{name}=" + " \\\n  ".join(pem.read().splitlines()), file=file)
-        self.assert_logs_in(server, server.config / "java.properties")
+        self.assert_logs_in(server, server.user("operator") / "java.properties")
         self.assert_logs_in(server, self.folder / "pkcs12")
         self.assert_logs_in(server, self.folder / "inline")
 

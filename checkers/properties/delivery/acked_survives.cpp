@@ -252,9 +252,9 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     auto early = run.deletions().of_record(ledger_.find_partition(name), acked.offset, batch);
     // The events of the nodes settle what clients cannot know.
     if (early && !early->is_certain && ledger_.sees_nodes()) early.reset();
-    if (acked.offset < partition.deleted_below && !early) {
-        const auto lost = lost_earlier(acked);
-        return lost ? lost : count_in(tally.deleted);
+    if (acked.offset < partition.deleted_below) {
+        if (auto lost = lost_earlier(acked)) return lost;
+        if (!early) return count_in(tally.deleted);
     }
     // A record that came after the final read is safe if the log of the leader has it.
     if (partition.final_read && run.is_too_late_to_check(acked.event) && acked.ref.known() &&

@@ -113,8 +113,8 @@ class ClientsOnly(InFolder):
         self.assertIn("orders-0 had no leader", verdict["account"]["longest_write_outage"]["cause"])
         self.assertIn("this run is deterministic", self.assize("replay out/latest", HELD))
 
-    def test_an_expected_caveat_is_met_by_its_effect_but_not_claimed(self):
-        page = self.assize("run compacted_log_keeps_one_batch --clients-only", HELD)
+    def test_an_expected_caveat_that_only_nodes_show_is_undecided(self):
+        page = self.assize("run compacted_log_keeps_one_batch --clients-only", UNDECIDED)
         self.assertIn("whether the cause is compacted-log-keeps-one-batch", page)
         duplicates = self.property("delivery.at-most-once")
         self.assertEqual((duplicates["status"], duplicates["caveats"]), ("violated", []))
@@ -129,6 +129,11 @@ class ClientsOnly(InFolder):
                             'rate = 5\n[expect]\n"log.integrity" = "violated"\n')
         self.assertIn("whether log.integrity is violated",
                       self.assize("run own.toml --clients-only", UNDECIDED))
+
+    def test_a_guarantee_of_nodes_that_is_expected_to_hold_is_undecided(self):
+        self.assize("run late_marker", HELD)
+        self.assertIn("whether transaction.protocol holds",
+                      self.assize("run late_marker --clients-only", UNDECIDED))
 
     def test_an_unclean_election_is_recognised_from_outside(self):
         self.assize("run unclean_election_loses --clients-only", HELD)

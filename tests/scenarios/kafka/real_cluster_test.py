@@ -102,6 +102,17 @@ class RealClusterTest(unittest.TestCase):
         self.assertGreater(verdict["account"]["lost"], 0)
         self.assertEqual(re.findall("starts with (.*)", self.log()), ["an empty disk", "its disk"])
 
+    def test_an_uncaught_exception_fails_the_run_although_the_node_recovers(self):
+        self.environment["STAND_IN_LOGS"] = "Uncaught exception in thread 'a':\nb.Error: c"
+        verdict = self.verdict('''[[fault]]
+            at = "0s"
+            crash = "broker-1"
+            for = "100ms"''', exit_code=1)
+        error = next(each for each in verdict["properties"]
+                     if each["name"] == "control.broker-lifecycle")
+        self.assertEqual((error["status"], error["promised"]), ("violated", True))
+        self.assertIn("Uncaught exception in thread 'a': b.Error: c", error["summary"])
+
     def test_a_topic_that_the_cluster_loses_does_not_count_as_deleted(self):
         self.environment["STAND_IN_LOSES_TOPIC"] = "yes"
         run = self.start('''[[fault]]

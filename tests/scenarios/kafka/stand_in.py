@@ -78,9 +78,12 @@ def run_node(assize: str, properties: Path):
     print(f"process {os.getpid()} starts with", "its disk" if plan.exists() else "an empty disk",
           flush=True)
     # After each start the topic is there with the same id, but without records.
-    loses_topic = plan.exists() and "STAND_IN_LOSES_TOPIC" in os.environ
+    has_restarted = plan.exists()
+    loses_topic = has_restarted and "STAND_IN_LOSES_TOPIC" in os.environ
     plan.write_text(CLUSTER + ("" if loses_topic else TOPIC) + '[phases]\nfaults = "1h"\n')
     (plan.parent / "orders-0").mkdir(exist_ok=True)
+    if has_restarted and (error := os.environ.get("STAND_IN_LOGS")):
+        print("[2026-01-01 00:00:03,120] ERROR", error, flush=True)
     if os.fork() == 0:
         print(f"process {os.getpid()} forwards", flush=True)
         forward(controller, broker)

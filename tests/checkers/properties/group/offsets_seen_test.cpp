@@ -11,7 +11,9 @@ namespace {
 
 class MembersOnly : public GroupScript {
 public:
-    MembersOnly() : GroupScript(setup()) { take("consumer-1", 0, model::PositionReason::kReset); }
+    explicit MembersOnly(bool is_classic = false) : GroupScript(setup(is_classic)) {
+        take("consumer-1", 0, model::PositionReason::kReset);
+    }
 
     void respond(std::int64_t offset, model::CommitOutcome outcome = model::CommitOutcome::kOk) {
         end_commit("consumer-1", begin_commit("consumer-1", offset), offset, outcome);
@@ -26,10 +28,11 @@ public:
     using Script::pass;
 
 private:
-    static RunConfig setup() {
+    static RunConfig setup(bool is_classic) {
         RunConfig made = members(CommitTime::kAfterProcessing);
         made.sees_nodes = false;
         made.cluster.offsets_retention = sim::Duration::seconds(60);
+        for (ConsumerSetup& each : made.consumers) each.membership->is_classic = is_classic;
         return made;
     }
 };
@@ -72,6 +75,18 @@ TEST(OffsetsSeen, an_offset_may_be_gone_only_after_its_retention) {
         script.pass(sim::Duration::seconds(seconds));
         EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset),
                   seconds == 60 ? "held* held*" : "violated* held*");
+    }
+}
+
+TEST(OffsetsSeen, a_classic_group_keeps_an_old_offset_while_the_partition_has_an_owner) {
+    for (const bool has_owner : {true, false}) {
+        MembersOnly script(true);
+        script.respond(4);
+        if (has_owner) script.pass(sim::Duration::seconds(100));
+        script.give_back("consumer-1");
+        if (!has_owner) script.pass(sim::Duration::seconds(100));
+        script.take("consumer-2", 0, model::PositionReason::kReset);
+        EXPECT_EQ(script.status(Property::kOffsetsSurvive), has_owner ? "violated*" : "held*");
     }
 }
 

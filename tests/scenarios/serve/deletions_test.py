@@ -1,0 +1,79 @@
+"""A deletion counts only if it was due, with and without the events of the nodes."""
+
+import json
+import unittest
+
+from admin_session import CLUSTER, delete_in_each_way
+from serving import HERE, PROGRAM, ServeTest, assize, property_of
+
+DUE = HERE.parents[1] / "peers/deletions/due.toml"
+SURVIVES = "durability.acked-survives"
+ONE_TOPIC = """
+cluster = {{ brokers = 1, roles = "combined", config = {{ "log.initial.task.delay.ms" = 0, \
+"log.retention.check.interval.ms" = 1000, "log.roll.ms" = 1000 }} }}
+topic = [{{ name = "t", replication_factor = 1, config = {{ {topic} }} }}]
+producer = [{{ topic = "t", rate = 5, {producer} }}]
+phases = {{ faults = "30s" }}
+{rest}
+"""
+RESTORED = """fault = [{ at = "1s", for = "2s", \
+alter_topic = { topic = "t", config = { "retention.ms" = 1000 } } }]"""
+
+
+class Deletions(ServeTest):
+    def verdict(self, code: int, *arguments) -> dict:
+        done = assize("run", *arguments, "--json", "--out", self.folder)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return json.loads(done.stdout)
+
+    def with_bug(self, code: int, topic="", producer="records = 100", rest="") -> dict:
+        """Returns what clients see of a broker that deletes each segment at once."""
+        path = self.folder / "one.toml"
+        path.write_text(ONE_TOPIC.format(topic=topic, producer=producer, rest=rest))
+        return self.verdict(code, path, "--clients-only", "--bug=retention_before_due")
+
+    def test_deletions_that_are_due_pass_and_are_counted(self):
+        counts = {self.verdict(0, DUE, *view)["account"]["deleted"]
+                  for view in ([], ["--clients-only"])}
+        self.assertEqual(len(counts), 1)
+        self.assertGreater(min(counts), 200)
+        page = assize("run", DUE, "--clients-only", "--out", self.folder).stdout
+        self.assertIn(f"deleted {min(counts)} acknowledged records", " ".join(page.split()))
+
+    def test_an_early_deletion_is_a_loss_and_has_its_reason(self):
+        trim = 'fault = [{ at = "2s", delete_records = { partition = "t-0" } }]'
+        default = """fault = [{ at = "0s", \
+alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
+        for reason, parts in (
+                ("retention.ms=604800000", {}),
+                ("no limit on the age", {"topic": '"retention.ms" = -1'}),
+                ("retention.bytes=100000", {"topic": '"retention.bytes" = 100000'}),
+                ("no operator had deleted it", {"rest": trim}),
+                ("retention.ms=3600000", {"topic": '"retention.ms" = 3600000', "rest": default}),
+                ("retention.ms=604800000", {"topic": '"message.timestamp.type" = "LogAppendTime"',
+                                            "producer": 'timestamps = ["-720h", "-719h"]'}),
+                ("retention.ms=604800000", {"producer": "config = { acks = 0 }",
+                                            "rest": 'consumer = [{ topics = ["t"] }]'})):
+            with self.subTest(reason, **parts):
+                verdict = self.with_bug(1, **parts)
+                self.assertIn(reason, property_of(verdict, SURVIVES)["summary"])
+                self.assertGreater(verdict["account"]["lost"], 50)
+
+    def test_a_deletion_by_a_replaced_limit_is_undecided(self):
+        self.assertIn("cannot tell whether their deletion was due",
+                      property_of(self.with_bug(2, rest=RESTORED), SURVIVES)["summary"])
+
+    def test_a_wrong_clock_is_the_known_cause_of_a_loss(self):
+        verdict = self.verdict(0, "clock_jump_deletes_records", "--clients-only")
+        self.assertEqual(property_of(verdict, SURVIVES)["caveat"], "clock-jump")
+        self.assertGreater(verdict["account"]["lost"], 0)
+
+    def test_a_real_client_may_delete_records_and_topics(self):
+        path = self.folder / "served.toml"
+        path.write_text(CLUSTER)
+        account = delete_in_each_way(self, PROGRAM, path)["account"]
+        self.assertEqual((account["deleted"], account["lost"]), (12, 0))
+
+
+if __name__ == "__main__":
+    unittest.main()

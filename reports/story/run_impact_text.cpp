@@ -7,6 +7,7 @@
 #include <cmath>
 #include <set>
 
+#include "checkers/core/property_table.h"
 #include "reports/story/summary_text.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
@@ -32,6 +33,7 @@ public:
         add_outage(impact_.longest_read_outage, "{} received nothing from {} for {}");
         add_other_outages();
         add_failed_sends();
+        add_deletions();
         add_errors();
         add_summaries();
         add_latency();
@@ -138,6 +140,16 @@ private:
         }
         if (impact_.unanswered > 0)
             add(count_of(impact_.unanswered, "send") + " had no response when the run ended");
+    }
+
+    void add_deletions() {
+        const auto* survives = verdict_.find(checkers::Property::kAckedSurvives);
+        if (const auto* early =
+                survives ? sim::lookup(survives->exposure, "deleted_too_early") : nullptr) {
+            add(fmt::format("Kafka deleted {} before that was due",
+                            count_of(*early, "acknowledged record")));
+            append(survives->summary);
+        }
         if (impact_.deleted > 0) {
             add(fmt::format("retention, compaction or an operator deleted {} when that was due",
                             count_of(impact_.deleted, "acknowledged record")));

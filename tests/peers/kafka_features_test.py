@@ -117,8 +117,16 @@ class KafkaFeaturesTest(unittest.TestCase):
             results = {each["name"]: each["status"] for each in verdict["properties"]}
             self.assertEqual(results["app.progress"], status)
 
+    def test_a_controller_that_exits_fails_the_run_although_it_recovers(self):
+        output = self.assize(1, "run", ROOT / "docs/findings/hunts/wiped_controller_exits.toml",
+                             "--on=kafka:4.4.0")
+        self.assertRegex(" ".join(output.split()),
+                         "exited with status 1, and no fault explains that .*IllegalStateException")
+
     def test_a_topic_that_only_a_broker_remembers_has_not_recovered(self):
-        output = self.assize(0, "run", "single_controller_loses_metadata", "--on=kafka:4.4.0")
+        # The run is undecided, because only the nodes show the cause that the scenario expects.
+        output = self.assize(2, "run", "single_controller_loses_metadata", "--on=kafka:4.4.0",
+                             "--json")
         self.assertIn("the cluster did not recover: orders-0 does not exist", output)
 
 

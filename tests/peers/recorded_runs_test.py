@@ -28,7 +28,7 @@ def run(name: str, out: Path, release=RELEASE, prefix=(), environment=None) -> d
     """Returns the trace hash and the fingerprint of a run."""
     clients = ["--clients", f"java:{release}"] if name.startswith("java_clients") else []
     done = subprocess.run([*prefix, PROGRAM, "run", FOLDER / f"{name}.toml", "--on",
-                           f"kafka:{release}", *clients, "--json", "--out", out],
+                           f"kafka:{release}", *clients, "--allow=lost", "--json", "--out", out],
                           capture_output=True, text=True, check=False, env=environment)
     assert done.returncode == 0, done.stderr
     verdict = json.loads(done.stdout)

@@ -99,8 +99,10 @@ class VirtualTimeTest(unittest.TestCase):
     def test_an_orchestrator_a_reset_and_a_poison_record_are_explained(self):
         (self.folder / "operations.toml").write_text(OPERATIONS)
         run = self.assize("run", "operations.toml", "--on", "kafka:4.4.0", "--json")
-        self.assertEqual(run.returncode, 0, run.stderr)
+        self.assertEqual(run.returncode, 1, run.stderr)
         verdict = json.loads(run.stdout)
+        self.assertIn("skipped", verdict["effects"])
+        self.assertIn("control.broker-lifecycle", verdict["not_checked"])
         self.assertEqual([each["kind"] for each in verdict["account"]["obstacles"]],
                          ["poison_record", "rejected_reset", "probe"])
         self.assertEqual({one for each in verdict["properties"] for one in each["caveats"]},
@@ -165,6 +167,7 @@ class VirtualTimeTest(unittest.TestCase):
         self.assertRegex(self.assize("log", verdict["folder"]).stdout,
                          "logged an error: (Shutdown broker because all log dirs|"
                          "Encountered fatal fault.*KafkaStorageException)")
+        self.assertIn("control.broker-lifecycle", verdict["not_checked"])
         self.assertEqual(verdict["account"]["lost"], 0)
 
     def test_the_broker_reads_the_clock_of_its_host(self):

@@ -305,6 +305,7 @@ void AckedSurvives::judge_without_offsets(const RunState& run, Findings& finding
             tally.also_deleted += 1;
             return;
         }
+        tally.too_early += early->is_certain ? 1 : 0;
         const std::string summary =
             fmt::format("record {} was deleted, although {}", ledger_.name_of(ref), early->why);
         (early->is_certain ? findings.violations : findings.doubts)
@@ -346,6 +347,7 @@ Findings AckedSurvives::finish(const RunState& run) {
             const auto lost = judge(acked, run, tally);
             if (!lost) continue;
             tally.lost += 1;
+            tally.too_early += lost->early ? 1 : 0;
             tally.moved += is_in_final_read(acked.ref, ledger_);
             of_deleted_topics += partitions_[acked.partition].is_deleted ? 1 : 0;
             sink(violation_of(*lost, run));
@@ -380,6 +382,7 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.moved > 0) findings.exposure["at_another_offset"] = found.moved;
+    if (found.too_early > 0) findings.exposure["deleted_too_early"] = found.too_early;
     if (found.also_deleted > 0) findings.exposure["also_deleted"] = found.also_deleted;
     if (found.unknown <= 0) return findings;
     std::string why = found.why_unknown.empty() ? kUnseenTombstone : found.why_unknown;

@@ -119,6 +119,7 @@ private:
         std::int64_t survived = 0;
         std::int64_t deleted = 0;
         std::int64_t also_deleted = 0;  // Deleted records that `acknowledged` does not include.
+        std::int64_t too_early = 0;     // The lost records that the cluster has deleted.
         std::string why_unknown = {};
         std::int64_t lost = 0;
         std::int64_t moved = 0;  // The part of `lost` that is in the log at another offset.

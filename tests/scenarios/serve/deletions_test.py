@@ -59,6 +59,12 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
                 self.assertIn(reason, property_of(verdict, SURVIVES)["summary"])
                 self.assertGreater(verdict["account"]["lost"], 50)
 
+    def test_the_terminal_says_why_a_deletion_was_not_due(self):
+        self.with_bug(1)
+        page = assize("replay", self.folder / "latest").stdout
+        self.assertRegex(" ".join(page.split()), "Kafka deleted 100 acknowledged records before "
+                                                 "that was due.* old, with retention.ms=604800000")
+
     def test_a_deletion_by_a_replaced_limit_is_undecided(self):
         self.assertIn("cannot tell whether their deletion was due",
                       property_of(self.with_bug(2, rest=RESTORED), SURVIVES)["summary"])

@@ -50,9 +50,9 @@ def read(records: int, seconds_each: float = 0):
 
 
 def write_and_read_in_two_parts():
-    write(0)
-    read(10)
-    read(RECORDS)
+    for _ in range(2):
+        write(0)
+        read(RECORDS)
 
 
 def read_before_and_after_the_crash():

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 class Sign(NamedTuple):
     """What verdict.json must have."""
-    guarantee: str  # This one is violated.
+    guarantee: str | None  # This one is violated.
     effect: str | None  # This one has occurred.
 
 
@@ -46,9 +46,11 @@ HARMS = {
     "early-deletion": Harm(
         "retention_before_due", LOST,
         InApplication(LOST, planted="retention_before_due")),
+    # Without [app], no guarantee covers the records that a real group processes.
     "skip": Harm(
         "fetched_offset_too_high", Sign("delivery.at-least-once", "skipped"),
-        InApplication(Sign("app.at-least-once", "skipped"), bug="drops_an_order")),
+        InApplication(Sign("app.at-least-once", "skipped"), bug="drops_an_order"),
+        sign_with_real_client=Sign(None, "skipped")),
     "duplicate": Harm(
         "sequences_ignored", Sign("delivery.at-most-once", "duplicated"),
         InApplication(Sign("app.at-most-once", "duplicated"), bug="bills_again",
@@ -62,7 +64,7 @@ HARMS = {
     "aborted-read": Harm(
         "aborted_list_misses_last", ABORTED_READ,
         InApplication(ABORTED_READ, bug="reads_uncommitted")),
-    # The group reads some records again, which only the violated guarantee makes a failure.
+    # The group reads some records again, as its twin does. Only the guarantee tells them apart.
     "lost-commit": Harm(
         "offsets_before_replicated", Sign("group.offsets-survive", "duplicated"),
         InApplication(Sign("group.offsets-survive", None), planted="offsets_before_replicated",

@@ -45,12 +45,14 @@ class Column:
 
     def check(self, name: str, harm: Harm):
         guarantee, effect = self.sign(harm)
-        for has_bug, result, status in (True, "violated", "violated"), (False, "held", "held"):
+        for has_bug, status in (True, "violated"), (False, "held"):
             with self.subTest("the harm" if has_bug else "its twin"):
                 verdict = self.verdict(int(has_bug), *self.arguments(name, harm, has_bug))
-                statuses = {each["name"]: each["status"] for each in verdict["properties"]}
-                self.assertEqual((verdict["result"], statuses[guarantee]), (result, status))
+                self.assertEqual(verdict["result"], status)
                 self.assertGreater(verdict["account"]["acknowledged"], 0)
+                if guarantee:
+                    statuses = {each["name"]: each["status"] for each in verdict["properties"]}
+                    self.assertEqual(statuses[guarantee], status)
                 if has_bug and effect:
                     self.assertIn(effect, verdict["effects"])
 

@@ -102,8 +102,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     Filtered filtered(session, secrets);
     serve::RealClients clients(session.header,
                                logs_in ? static_cast<serve::InputSource&>(filtered) : recording);
-    const RunResult result =
-        run(*with_listeners(plan, session.header), {.external_clients = &clients});
+    // Arbitrary requests can have any effect on the records, or send none.
+    RunOptions options{.external_clients = &clients};
+    for (const auto each : checkers::kEffectNames) options.caveats.allowed.emplace(each);
+    options.caveats.allowed.emplace(checkers::kUnchecked);
+    const RunResult result = run(*with_listeners(plan, session.header), options);
     INVARIANT(!result.crash && result.errors.empty(), "the cluster survives any request");
     const bool was_rejected = result.verdict.find("client.understood")->cases > 0;
     INVARIANT(result.verdict.result ==

@@ -223,7 +223,7 @@ class Hunts(WithProgram):
         kind = result["kinds"][0]
         self.assertEqual((kind["caveat"], kind["runs"]), (BUG, 2))
         self.assertIn(f"--deny {BUG}", result["parts"][0]["command"])
-        self.assertIn(f"--deny names {BUG}",
+        self.assertIn(f"{BUG} is denied",
                       " ".join(self.assize(kind["reproduce"], VIOLATED).split()))
         self.assize(f"replay {kind['plan']}", VIOLATED)
         corpus = "--corpus out/hunt/corpus"

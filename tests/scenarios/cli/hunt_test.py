@@ -156,7 +156,7 @@ class Hunt(Hunts):
         (self.folder / "small.toml").write_text(one_replica.replace('"2s"', '"500ms"') + wipe)
         (self.folder / "server.properties").write_text("auto.leader.rebalance.enable=false\n"
                                                        "log.flush.interval.messages=1\n")
-        answer = self.hunt("--runs", "2", "--allow", "lost,skipped", "--broker-config",
+        answer = self.hunt("--runs", "2", "--allow", "lost,stuck", "--broker-config",
                            "server.properties")
         text = " ".join(answer.stdout.split())
         self.assertRegex(text, "^DATA LOST: 2 of 2 runs lost acknowledged records "
@@ -174,9 +174,10 @@ class Hunt(Hunts):
         (self.folder / "small.toml").write_text(
             '[hunt]\nfaults = ["wipe"]\n' + one_replica.partition("[[fault]]")[0])
         for part in ("1/2", "2/2"):
-            self.hunt("--runs", "8", "--shard", part, "--allow", "lost,skipped")
+            self.hunt("--runs", "8", "--shard", part, "--allow", "lost,skipped,stuck")
         merged = self.assize("hunt", "--merge", "out/hunt-2of2", "out/hunt-1of2")
-        self.assertEqual(merged.returncode, HELD, merged.stdout + merged.stderr)
+        # A run in which the cluster stays down cannot read its records.
+        self.assertEqual(merged.returncode, UNDECIDED, merged.stdout + merged.stderr)
         command = re.search(r"(?s)Lost records.*?Example: +assize ([^\n]*)", merged.stdout)[1]
         seed = json.loads((self.folder / "out/merged/hunt.json").read_text())["loss_seeds"][0]
         self.assertIn(f"--seed {seed} ", command)

@@ -56,8 +56,9 @@ class HuntGaps(ServeTest):
 
     def test_an_application_that_declares_nothing_is_undecided(self):
         options = "--virtual-time", "--runs", 1
-        self.assertIn("[app]", self.hunt(2, "[app]", *options))
-        self.hunt(0, "[app]", *options, "--allow", "unchecked")
+        silent = "import os; os.environ['ASSIZE_REPORT'] = os.devnull\n"
+        self.assertIn("[app]", self.hunt(2, "[app]", *options, before=silent))
+        self.hunt(0, "[app]", *options, "--allow", "unchecked", before=silent)
 
     def test_a_hunt_without_limits_tries_all_cases_and_a_sample_says_so(self):
         output = self.hunt(0, APP, "--virtual-time", "--runs", 2, values="a")

@@ -14,6 +14,7 @@
 #include "scenarios/serve/sockets/secret_filter.h"
 #include "sim/simulation.h"
 #include "tests/fuzz/fuzz_target.h"
+#include "tests/scenarios/run/only_guarantees.h"
 
 namespace {
 
@@ -103,9 +104,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     serve::RealClients clients(session.header,
                                logs_in ? static_cast<serve::InputSource&>(filtered) : recording);
     // Arbitrary requests can have any effect on the records, or send none.
-    RunOptions options{.external_clients = &clients};
-    for (const auto each : checkers::kEffectNames) options.caveats.allowed.emplace(each);
-    options.caveats.allowed.emplace(checkers::kUnchecked);
+    RunOptions options = only_guarantees();
+    options.external_clients = &clients;
     const RunResult result = run(*with_listeners(plan, session.header), options);
     INVARIANT(!result.crash && result.errors.empty(), "the cluster survives any request");
     const bool was_rejected = result.verdict.find("client.understood")->cases > 0;

@@ -26,6 +26,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/scenarios/run/only_guarantees.h"
 #include "tests/source_path.h"
 
 namespace assize::scenarios {
@@ -473,7 +474,7 @@ TEST(Pairings, break_no_guarantee_without_their_bugs) {
         Scenario scenario = read_scenario_in(source_path("tests/scenarios/library/bystanders"),
                                              entry.path().stem());
         scenario.bug.reset();
-        const RunResult result = run(plan_of(scenario, scenario.seed));
+        const RunResult result = run(plan_of(scenario, scenario.seed), only_guarantees());
         EXPECT_EQ(result.verdict.result, checkers::Result::kHeld) << scenario.name;
     }
 }

@@ -25,6 +25,7 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/scenarios/run/only_guarantees.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/source_path.h"
 
@@ -201,7 +202,7 @@ TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
 TEST_P(PlantedBugsTest, the_same_plans_keep_their_guarantees_without_the_planted_bug) {
     const auto seeds = GetParam().scenario.empty() ? kSeedsOfTheSound : kSeedsOfTheLibrary;
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-        const RunResult result = run(plan_for(GetParam(), seed, std::nullopt));
+        const RunResult result = run(plan_for(GetParam(), seed, std::nullopt), only_guarantees());
         EXPECT_EQ(broken_guarantees(result.verdict), "") << "seed " << seed;
         EXPECT_EQ(result.verdict.result, checkers::Result::kHeld) << "seed " << seed;
         ASSERT_TRUE(result.errors.empty()) << "seed " << seed << ": " << result.errors[0].what;

@@ -220,7 +220,7 @@ TEST_F(AckedSurvivesTest, acks_one_guarantees_nothing) {
     loose.read({}, 0);
     EXPECT_EQ(respond(loose), "violated");
     EXPECT_THAT(loose.about(Property::kAckedSurvives).reason, HasSubstr("acks=1"));
-    EXPECT_EQ(loose.finish().result, Result::kHeld);
+    EXPECT_EQ(loose.finish().result, Result::kViolated);
 }
 
 TEST_F(AckedSurvivesTest, the_loss_of_a_guaranteed_record_comes_first) {

@@ -133,7 +133,7 @@ TEST_F(ClusterRecoversTest, nothing_is_guaranteed_if_all_members_of_isr_and_elr_
     EXPECT_EQ(verdict().reason,
               "orders-0 has no leader, because the only member of the ISR and the ELR is down "
               "(broker-1)");
-    EXPECT_EQ(trial.finish().result, Result::kHeld);
+    EXPECT_EQ(trial.finish().result, Result::kViolated);
 }
 
 TEST_F(ClusterRecoversTest, the_reason_names_both_members_of_isr_and_elr_that_are_down) {

@@ -9,6 +9,7 @@
 #include "reports/story/run_document.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/run/experiments/incidents.h"
+#include "tests/scenarios/run/only_guarantees.h"
 
 namespace assize::scenarios {
 namespace {
@@ -131,7 +132,8 @@ TEST(ClientErrors, a_group_that_a_setting_keeps_from_reading_breaks_no_guarantee
                 [[consumer]]
                 group = "g"
                 topics = ["t"]
-                config = { "auto.offset.reset" = "none" })"))
+                config = { "auto.offset.reset" = "none" })"),
+                                          only_guarantees())
                                           .verdict;
     EXPECT_NE(verdict.result, checkers::Result::kViolated);
     EXPECT_EQ(verdict.groups.at(0).behind, verdict.run_impact.acknowledged);

@@ -45,7 +45,7 @@ TEST(GroupAccounts, a_running_group_skips_records_of_a_new_partition_with_reset_
     EXPECT_EQ(verdict.caveats().front()->id, "reset-to-latest");
     ASSERT_EQ(verdict.advice.size(), 1u);
     EXPECT_EQ(verdict.advice.front().key, "auto.offset.reset");
-    EXPECT_EQ(verdict.result, Result::kHeld);
+    EXPECT_EQ(verdict.result, Result::kViolated);
 }
 
 TEST(GroupAccounts, records_from_before_a_group_began_are_not_skipped) {

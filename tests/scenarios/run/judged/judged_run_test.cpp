@@ -77,7 +77,7 @@ TEST(JudgedRun, with_acks_one_a_leader_cut_off_takes_records_along) {
     plan.faults = {fault_at(1_s, fault::Cut{{"broker-1"}, {"broker-2", "broker-3"}}, 1500_ms),
                    fault_at(2_s, fault::Crash{"broker-1"}, 3_s)};
     const Verdict verdict = judged(plan);
-    EXPECT_EQ(verdict.result, Result::kHeld);
+    EXPECT_EQ(verdict.result, Result::kViolated);
     const PropertyVerdict& durability = *verdict.find(Property::kAckedSurvives);
     EXPECT_EQ(durability.status, Status::kViolated);
     EXPECT_EQ(durability.guaranteed, Guaranteed::kNo);

@@ -12,6 +12,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/target/world.h"
 #include "sim/random.h"
+#include "tests/scenarios/run/only_guarantees.h"
 #include "tests/scenarios/run/trials/index_check.h"
 
 namespace assize::scenarios {
@@ -114,7 +115,7 @@ void expect_right_indexes(const World& world) {
 
 RunResult run_and_check_indexes(const Plan& plan) {
     const World* seen = nullptr;
-    RunOptions options;
+    RunOptions options = only_guarantees();
     options.after_step = [&](const World& world) { seen = &world; };
     options.on_last_event = [&] {
         ASSERT_TRUE(seen);

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "tests/scenarios/run/only_guarantees.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 
@@ -77,7 +78,7 @@ TEST(PipelineWorkload, cannot_restore_states_from_deleted_results) {
                    fault_at(2_s, fault::Crash{"accounting-2"}, 500_ms),
                    fault_at(2200_ms, fault::DeleteRecords{"totals-0"}),
                    fault_at(2200_ms, fault::DeleteRecords{"totals-1"})};
-    const checkers::Verdict verdict = run(plan).verdict;
+    const checkers::Verdict verdict = run(plan, only_guarantees()).verdict;
     EXPECT_EQ(verdict.result, checkers::Result::kHeld) << "it is not promised";
     ASSERT_FALSE(verdict.run_impact.impacts.empty());
     EXPECT_EQ(verdict.run_impact.impacts.front().impact, checkers::Impact::kWrong);
@@ -87,7 +88,7 @@ TEST(PipelineWorkload, is_rejected_with_a_timeout_above_the_maximum) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().producer_config["transaction.timeout.ms"] = "900001";
     plan.phases.healing.within = 10_s;
-    const checkers::Verdict verdict = run(plan).verdict;
+    const checkers::Verdict verdict = run(plan, only_guarantees()).verdict;
     EXPECT_NE(verdict.result, checkers::Result::kViolated);
     ASSERT_FALSE(verdict.run_impact.impacts.empty());
     const checkers::ImpactTotal& impact = verdict.run_impact.impacts.back();

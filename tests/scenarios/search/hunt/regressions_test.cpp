@@ -16,6 +16,7 @@
 #include "scenarios/search/batch/observers/probes/probes.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "sim/native/os/input_file.h"
+#include "tests/scenarios/run/only_guarantees.h"
 #include "tests/source_path.h"
 
 namespace assize::scenarios {
@@ -83,7 +84,7 @@ TEST_P(KeptPlan, reaches_its_cause_and_no_other) {
         << "it does not say what it must reach";
 
     KeptNames reached;
-    RunOptions options;
+    RunOptions options = only_guarantees();
     options.observers.push_back(
         [&](sim::Trace& trace) { return std::make_unique<ReachedNames>(trace, reached); });
     const RunResult result = run(*plan, options);

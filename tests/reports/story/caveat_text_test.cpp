@@ -95,9 +95,9 @@ TEST(CaveatText, a_bug_without_evidence_is_undecided_and_not_blamed_on_kafka) {
 
 TEST(CaveatText, the_exit_code_names_the_choice_of_the_user) {
     RunSummary run = caused_by(kSampleLimit, CaveatChoice::kDenied);
-    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 1, because --deny names a-limit.");
+    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 1, because a-limit is denied.");
     run = caused_by(kSampleBug, CaveatChoice::kAllowed);
-    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 0, because --allow names a-bug.");
+    EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 0, because a-bug is allowed.");
     run.verdict.expectations = {{"", checkers::Status::kViolated, true, "a-bug"}};
     EXPECT_EQ(story_of(run).about_exit_code,
               "The exit code is 0, because the scenario expects this result.");

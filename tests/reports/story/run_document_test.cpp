@@ -29,6 +29,7 @@ std::string output_of(RunSummary run, const EventLog& log = losing_events(), Tex
 RunSummary allowed_loss() {
     RunSummary run = losing_run();
     run.verdict.result = Result::kHeld;
+    run.verdict.policy.allowed = {"lost"};
     run.verdict.properties[1].guaranteed = checkers::Guaranteed::kNo;
     run.verdict.properties[1].reason = "acks=1 does not wait for followers";
     return run;
@@ -106,7 +107,7 @@ TEST(RunDocument, an_allowed_loss_has_its_reason_and_one_advice_for_all_producer
         run.verdict.advice.push_back({"", where, "acks", "1", "all", "each send waits longer"});
     const std::string text = output_of(run);
     EXPECT_THAT(text, HasSubstr("\nKafka allows this: acks=1 does not wait for followers.\n"));
-    EXPECT_THAT(text, HasSubstr("no guarantee was violated. --strict makes this a failure."));
+    EXPECT_THAT(text, HasSubstr("The exit code is 0, because \"lost\" is allowed."));
     EXPECT_THAT(
         text,
         HasSubstr("How to prevent it\n  Set acks=all on producer-1 and producer-2 (it "

@@ -10,6 +10,7 @@
 #include "checkers/core/checker_assert.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/properties/delivery/missing_batches.h"
+#include "checkers/properties/unchecked_records.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -38,7 +39,8 @@ void count_sends(RunImpact& run_impact, const RunState& run) {
             run_impact.sent += 1;
             run_impact.acknowledged += send.ok() ? 1 : 0;
             run_impact.unanswered += send.has_ended ? 0 : 1;
-            if (ledger.record_index().is_lost({producer, number}))
+            if (ledger.record_index().is_lost({producer, number}) &&
+                !may_have_unseen_tombstone({producer, number}, run))
                 run_impact.lost += may_survive_unread({producer, number}, run) ? 0 : 1;
             run_impact.repeated += ledger.record_index().is_duplicated({producer, number}) ? 1 : 0;
         }

@@ -16,6 +16,7 @@
 #include "checkers/core/witness.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/rejections.h"
+#include "checkers/properties/unchecked_records.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
@@ -533,7 +534,8 @@ std::vector<TopicImpact> topic_impacts(const RunState& run,
             if (!sends[number].invoked_at_all()) continue;
             const std::string& topic = ledger.word(sends[number].topic);
             if (ledger.record_index().is_lost({producer, number}) &&
-                !may_survive_unread({producer, number}, run))
+                !may_survive_unread({producer, number}, run) &&
+                !may_have_unseen_tombstone({producer, number}, run))
                 topics[topic].lost += 1;
             if (ledger.record_index().is_duplicated({producer, number}))
                 topics[topic].repeated_in_log += 1;

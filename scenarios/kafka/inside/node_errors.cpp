@@ -56,7 +56,9 @@ void NodeErrors::on_error(const std::string& node, const NodeErrorLogged& error,
     if (!jvm.error.empty() || is_handled || is_interrupted || explains_all(node) ||
         (faults.has_any && shows_timeout(error.exception)))
         return;
-    jvm.error = error.message + (error.exception.empty() ? "" : ": ") + error.exception;
+    jvm.error = error.message;
+    if (!error.exception.empty())
+        jvm.error += (jvm.error.ends_with(':') ? " " : ": ") + error.exception;
     jvm.event = event;
 }
 

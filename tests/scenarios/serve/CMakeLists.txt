@@ -6,8 +6,7 @@ foreach(name IN ITEMS activity app app_hunt clock command ctl defaults delivery 
                      $<TARGET_FILE:assize>)
 endforeach()
 assize_script_test(serve_hunt_gaps SCRIPT hunt_gaps_test.py LABEL serve ARGUMENTS
-                   $<TARGET_FILE:assize>
-                   SLOW "*.test_a_hunt_without_limits_*")
+                   $<TARGET_FILE:assize>)
 assize_script_test(deletions SCRIPT deletions_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(serve_monitor SCRIPT monitor_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "History.test_a_run_with_too_many_*"

@@ -60,12 +60,13 @@ class HuntGaps(ServeTest):
         self.assertIn("[app]", self.hunt(2, "[app]", *options, before=silent))
         self.hunt(0, "[app]", *options, "--allow", "unchecked", before=silent)
 
-    def test_a_hunt_without_limits_tries_all_cases_and_a_sample_says_so(self):
+    def test_a_hunt_without_limits_needs_all_cases_and_a_sample_says_so(self):
         output = self.hunt(0, APP, "--virtual-time", "--runs", 2, values="a")
         self.assertRegex(output, r"\APASSED: 2 of \d+ cases .*\(only a sample\)\n")
-        output = self.hunt(0, APP, "--virtual-time", "--from-case", 3, values="a")
-        self.assertRegex(output, r"\APASSED: all \d+ cases")
-        self.assertTrue(self.result["systematic"]["complete"])
+        cases = self.result["systematic"]["cases"]
+        # The command continues the sample, but leaves out the cases between them.
+        output = self.hunt(2, APP, "--virtual-time", "--from-case", cases, values="a")
+        self.assertRegex(output, r"\AINCOMPLETE: 3 of \d+ cases")
         self.assertEqual(self.result["systematic"]["random_runs"], 0)
 
     def test_a_service_whose_steps_were_not_tried_is_named_and_keeps_the_hunt_incomplete(self):

@@ -49,7 +49,7 @@ class Extension(ServeTest):
                 arguments = " ".join(["case.toml", *SERVED, *case.options])
                 said = self.junit(["WithJUnit$WithCase"], f"-Darguments={arguments}",
                                   f"-Dend={END_OF_PLAN_NS}")
-                fails = case.exit_code or case.fails_in_fixtures
+                fails = case.exit_code
                 self.assertIn("AssertionError" if fails else " 1 tests successful", said)
 
     def test_a_planted_loss_fails_a_test_and_its_harmless_twin_passes(self):

@@ -24,7 +24,6 @@ class Case(NamedTuple):
     text: str
     exit_code: int
     options: tuple[str, ...] = ()
-    fails_in_fixtures: bool = False  # Unlike the commands, they reject any loss by default.
 
     def write(self, path: Path) -> Path:
         path.write_text(CLUSTER + self.text)
@@ -33,7 +32,8 @@ class Case(NamedTuple):
 
 CASES = {
     "holds": Case(CRASH, 0),
-    "loses": Case(LOSS, 0, fails_in_fixtures=True),
+    "loses": Case(LOSS, 1),
+    "loses_as_allowed": Case(LOSS, 0, ("--allow", "lost")),
     "loses_strictly": Case(LOSS, 1, ("--strict",)),
     "loses_as_expected": Case(LOSS + SURVIVES + '"violated"', 0),
     "loses_against_expectation": Case(LOSS + SURVIVES + '"held"', 1),

@@ -109,7 +109,7 @@ class SameResult(unittest.TestCase):
         results = ElementTree.parse(self.folder / "results.xml").iter("testcase")
         self.assertEqual(
             {each.get("name"): [problem.tag for problem in each] for each in results},
-            {f"test[{name}]": ["failure"] if case.exit_code or case.fails_in_fixtures else []
+            {f"test[{name}]": ["failure"] if case.exit_code else []
              for name, case in CASES.items()}, done.stdout)
 
 

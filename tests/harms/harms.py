@@ -27,6 +27,7 @@ class Harm(NamedTuple):
     sign: Sign
     in_application: InApplication
     sign_with_real_client: Sign | None = None  # By default, it is `sign`.
+    set_for_real_client: tuple[str, ...] = ()  # Values for --set.
 
 
 LOST = Sign("durability.acked-survives", "lost")
@@ -55,9 +56,11 @@ HARMS = {
         "sequences_ignored", Sign("delivery.at-most-once", "duplicated"),
         InApplication(Sign("app.at-most-once", "duplicated"), bug="bills_again",
                       faults=CRASH_AFTER_COMMIT)),
+    # librdkafka retries the rejected batch only if it does not learn that a later one succeeded.
     "reordering": Harm(
         "sequences_ignored", Sign("order.producer", "reordered"),
-        InApplication(Sign("app.order", "reordered"), bug="sorts_backwards")),
+        InApplication(Sign("app.order", "reordered"), bug="sorts_backwards"),
+        set_for_real_client=('fault.4={at="2800ms", reset={from="outside", to="broker-1"}}',)),
     "torn-transaction": Harm(
         "commit_marker_aborts", TORN,
         InApplication(TORN, planted="commit_marker_aborts")),

@@ -80,7 +80,8 @@ class RealClient(Column, unittest.TestCase):
         return harm.sign_with_real_client or harm.sign
 
     def arguments(self, name, harm, has_bug):
-        return ["serve", f"scenarios/{name}.toml", *plant(harm.planted, has_bug), "--virtual-time",
+        return ["serve", f"scenarios/{name}.toml", *plant(harm.planted, has_bug),
+                *(f"--set={each}" for each in harm.set_for_real_client), "--virtual-time",
                 "--", PYTHON, "client.py", name]
 
 

@@ -185,7 +185,7 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
 Findings ClientProgress::findings(Guaranteed guaranteed) const {
     const Guarantee guarantee{guaranteed, guaranteed == Guaranteed::kYes
                                               ? "[app] timeout limits the time without progress"
-                                              : "it promises nothing about the progress of a client"};
+                                              : "it does not promise that a client makes progress"};
     Findings found{.property = Property::kAppProgress,
                    .was_tested = !progress_.empty(),
                    .exposure = {{"clients", std::ssize(clients_)}},

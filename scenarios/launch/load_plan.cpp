@@ -167,6 +167,12 @@ sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_vie
         auto plan = read_plan(text, choice.path, choice.settings, broker_file, secrets);
         if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
         if (choice.seed) plan->seed = *choice.seed;
+        // In format 1, the saved failure of an application has only the faults that had an effect,
+        // but it calls them optional.
+        if (plan->app && text.starts_with("# violates ") &&
+            std::ranges::none_of(plan->faults, &FaultPlan::saved)) {
+            for (FaultPlan& each : plan->faults) each.saved = std::exchange(each.optional, false);
+        }
         return with_bug(std::move(*plan), choice.bug);
     }
     const auto scenario = read_scenario(text, choice.path, choice.settings, broker_file, secrets);

@@ -33,8 +33,9 @@ class Case(NamedTuple):
 CASES = {
     "holds": Case(CRASH, 0),
     "loses": Case(LOSS, 1),
-    "loses_as_allowed": Case(LOSS, 0, ("--allow", "lost")),
-    "loses_strictly": Case(LOSS, 1, ("--strict",)),
+    "loses_as_the_options_allow": Case(LOSS, 0, ("--allow", "lost")),
+    "loses_as_the_scenario_allows": Case(LOSS + '[expect]\nallow = ["lost"]', 0),
+    "loses_strictly": Case(LOSS + '[expect]\nallow = ["lost"]', 1, ("--strict",)),
     "loses_as_expected": Case(LOSS + SURVIVES + '"violated"', 0),
     "loses_against_expectation": Case(LOSS + SURVIVES + '"held"', 1),
     "holds_against_expectation": Case(CRASH + SURVIVES + '"violated"', 1),

@@ -96,7 +96,9 @@ class HuntGaps(ServeTest):
         serve[1:1] = "--out", self.folder / "again"
         self.assertEqual(assize(*serve).returncode, 1)
         # With one record, the application never reaches the request at which the fault starts.
-        for plan in kind["plan"], Path(kind["run"], "plan.toml"):
+        of_format_1 = self.folder / "old.toml"
+        of_format_1.write_text(Path(kind["plan"]).read_text().replace("saved =", "optional ="))
+        for plan in kind["plan"], Path(kind["run"], "plan.toml"), of_format_1:
             serve[3] = plan
             done = assize(*serve[:-5])
             self.assertEqual(done.returncode, 2, done.stdout + done.stderr)

@@ -13,7 +13,8 @@ namespace {
 /// Three records are acknowledged in a topic with a retention of one minute.
 class ThreeRecords : public Script {
 public:
-    explicit ThreeRecords(bool sees_nodes, TopicSetup defaults = {.retention_ms = 60'000})
+    explicit ThreeRecords(bool sees_nodes,
+                          TopicSetup defaults = {.name = "", .retention_ms = 60'000})
         : Script(config(sees_nodes, std::move(defaults))) {
         for (std::int64_t i = 0; i < 3; ++i) whole(i, i, {.key = "a"});
     }
@@ -86,7 +87,7 @@ TEST(DueDeletions, a_controller_cannot_invent_a_request_to_delete_a_topic) {
 
 TEST(DueDeletions, compaction_must_wait_for_its_minimum_lag) {
     for (const std::int64_t age : {5, 10}) {
-        TopicSetup compacted{.compacts = true};
+        TopicSetup compacted{.name = "", .compacts = true};
         compacted.deletion_settings["min.compaction.lag.ms"] = "10000";
         ThreeRecords script(false, compacted);
         script.pass(sim::Duration::seconds(age));

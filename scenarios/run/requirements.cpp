@@ -25,14 +25,26 @@ bool has_chosen_period(const FaultPlan& fault) {
            !fault.optional && !fault.saved;
 }
 
+/// Returns true if the fault hits a program that sends records, and so can delay the first one.
+bool hits_sender(FaultAction action, const Plan& plan) {
+    return std::ranges::any_of(references_of(action).all_targets(), [&](const Target* each) {
+        return *each == "app" || *each == "clients" || is_name_of_copy(*each) ||
+               sim::find_by(plan.producers, *each, &ProducerPlan::name) ||
+               (plan.app && sim::find_by(plan.app->services, *each, &ServicePlan::name));
+    });
+}
+
 }  // namespace
 
 checkers::Requirements requirements_of(const Plan& plan, const RunOptions& options) {
+    const auto must_meet_records = [&](const FaultPlan& each) {
+        return has_chosen_period(each) && !hits_sender(each.action, plan);
+    };
     checkers::Requirements required{
         .policy = policy_of_run(plan, options),
         .is_strict = options.strict,
         .needs_records_in_faults =
-            !plan.faults.empty() && std::ranges::all_of(plan.faults, has_chosen_period)};
+            !plan.faults.empty() && std::ranges::all_of(plan.faults, must_meet_records)};
     for (const auto& [property, status] : plan.expect)
         required.expectations.push_back({property, status});
     for (const std::string& id : plan.expected_caveats) {

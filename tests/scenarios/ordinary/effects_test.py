@@ -78,6 +78,10 @@ class Effects(unittest.TestCase):
                          ["the faults had ended before the first record was sent"])
         self.verdict(0, *late, "--allow=unchecked")
 
+    def test_a_fault_that_delays_the_first_record_has_met_it(self):
+        self.verdict(0, LOSS, "--set=producer.0.starts=1s",
+                     '--set=fault=[{ at = "0s", crash = "producer-1", for = "3s" }]')
+
     def test_the_printed_fix_passes_even_if_the_scenario_expects_the_failure(self):
         for exit_code, *scenario in [
                 (1, "acks_one_loses"), (1, REJECTED),

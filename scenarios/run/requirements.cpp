@@ -12,8 +12,9 @@ namespace {
 
 checkers::CaveatPolicy policy_of_run(const Plan& plan, const RunOptions& options) {
     checkers::CaveatPolicy policy = combined_policy(plan.policy, options.caveats, options.strict);
-    // A plan that is about the recovery of the cluster needs no records.
-    if (plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
+    // A plan without clients that is about the recovery of the cluster needs no records.
+    if (plan.producers.empty() && !plan.app && !options.external_clients &&
+        plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
         policy.allowed.emplace(checkers::kUnchecked);
     return policy;
 }

@@ -175,12 +175,15 @@ sim::Result<os::PrivateFolder, std::string> SessionSecurity::write_client_config
     auto made = os::make_private_folder();
     if (!made) return made;
     const std::filesystem::path& folder = **made;
-    const std::string ca = (folder / "ca.pem").string();
-    std::map<std::filesystem::path, std::string> files{
-        {ca, os::KeyStore{.certificates = authority_.certificates}.pem() + for_clients_.pem()}};
+    const std::string trusted =
+        os::KeyStore{.certificates = authority_.certificates}.pem() + for_clients_.pem();
+    std::map<std::filesystem::path, std::string> files{{folder / "ca.pem", trusted}};
     for (const UserPlan& user : all_users(plan_)) {
         if (user.name.starts_with('.') || user.name.find('/') != std::string::npos) continue;
         const auto home = folder / "users" / user.name;
+        // An audit reads only the files that lie beside the settings.
+        const std::string ca = (home / "ca.pem").string();
+        files[ca] = trusted;
         Settings java = login_settings(plan_, user.name);
         java["bootstrap.servers"] = bootstrap_servers;
         Settings native = java;

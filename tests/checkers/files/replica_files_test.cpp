@@ -51,7 +51,7 @@ protected:
         refuted_.clear();
         for (const auto& each : checked.run_state().found_in_files)
             refuted_.push_back(each.first.number);
-        verdict_ = checked.finish({}, std::move(outside));
+        verdict_ = checked.finish({.policy = {.allowed = {"unchecked"}}}, std::move(outside));
         return verdict_.result;
     }
 

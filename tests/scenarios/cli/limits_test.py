@@ -73,7 +73,7 @@ class Limits(unittest.TestCase):
     def test_a_limit_ends_a_session_that_can_be_replayed(self):
         for command in ([], ["--", "sleep", "1000"]):
             answer = assize("serve", "--port", "0", "--out", self.out, "--json",
-                            "--max-wall", "300ms", *command)
+                            "--allow=unchecked", "--max-wall", "300ms", *command)
             self.assert_stopped_at("--max-wall 300ms", answer)
             self.assertEqual(assize("replay", self.out / "latest").returncode, NOTHING_RAN)
 

@@ -195,7 +195,7 @@ class Folders(HostileFolder):
         self.assertIn("leaves the corpus", self.assize(add, 74))
 
     def test_a_shard_chooses_neither_the_source_nor_the_target_of_a_copy(self):
-        self.assize("hunt in/s.toml --runs 1 --seed 1 -j1 --out in")
+        self.assize("hunt in/s.toml --runs 1 --seed 1 -j1 --out in", 2)  # It has no fault.
         shard = json.loads(self.read("in/hunt.json"))
         kind = dict.fromkeys("property signature summary expected observed unpromised reproduce "
                              "scenario".split(), "a")

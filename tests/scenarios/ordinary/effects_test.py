@@ -78,6 +78,10 @@ class Effects(unittest.TestCase):
                          ["the faults had ended before the first record was sent"])
         self.verdict(0, *late, "--allow=unchecked")
 
+    def test_an_expectation_does_not_excuse_a_run_from_having_records(self):
+        self.verdict(2, LOSS, "--set=producer.0.starts=9s", "--set=phases.faults=12s",
+                     '--set=expect."liveness.cluster-recovers"=held')
+
     def test_a_fault_that_delays_the_first_record_has_met_it(self):
         self.verdict(0, LOSS, "--set=producer.0.starts=1s",
                      '--set=fault=[{ at = "0s", crash = "producer-1", for = "3s" }]')

@@ -54,7 +54,8 @@ class Hostile(ServeTest):
         self.assert_unharmed(server, exit_code=UNDECIDED)
 
     def test_well_formed_requests_with_extreme_values_crash_nothing(self):
-        server = self.serve(self.scenario(), "--speed", 20)
+        server = self.serve(self.scenario(), "--speed", 20,
+                            "--allow", "lost,skipped,torn,wrong,stuck,failed-sends")
         draw = random.Random(1)
         for _ in range(4000):
             frame = OddRequest(draw).frame

@@ -40,7 +40,8 @@ def eventually(look):
 
 class Status(ServeTest):
     def test_the_status_the_records_and_the_metrics_agree_with_real_clients(self):
-        server = self.serve(self.scenario())
+        # The client reads a transaction that it leaves open.
+        server = self.serve(self.scenario(), "--allow", "torn")
         client = self.enterContext(subprocess.Popen(
             [DEBIAN_PYTHON, PROGRAMS / "observed_client.py", f"127.0.0.1:{server.ports[0]}"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE))

@@ -263,7 +263,7 @@ TEST_F(SendsEndTest, a_run_that_ends_before_the_time_is_up_is_undecided) {
     trial.invoke(0);
     go_on(Duration::seconds(5));
     EXPECT_EQ(verdict().status, Status::kUndecided);
-    EXPECT_EQ(trial.finish().result, Result::kUndecided);
+    EXPECT_EQ(undecided_check(trial.finish()), "liveness.sends-end");
 }
 
 }  // namespace

@@ -65,6 +65,35 @@ std::int64_t start_of_last(std::int64_t bytes, const state::Sends& sends, std::u
     return 0;
 }
 
+/// Like start_of_last(), for a log with batches that got no offsets because of acks=0. It places
+/// the batches in the order in which they were sent. Returns 0 for any other log.
+std::int64_t start_of_last_sent(std::int64_t bytes, const state::Sends& sends,
+                                std::uint32_t partition, sim::Instant at) {
+    std::vector<std::pair<std::int64_t, std::int64_t>> placed;  // The end offset, and the size.
+    std::map<std::uint32_t, std::int64_t> largest;              // By producer.
+    bool has_acks_zero = false;
+    std::int64_t end = 0;
+    for (const state::SentBatch& each : sends.batches()) {
+        if (each.partition != partition || each.first_sent_at > at) continue;
+        sends.for_each_send_in(each, [&](std::uint32_t index, std::uint32_t send) {
+            has_acks_zero |= index == 0 && sends.at({each.producer, send}).acks == 0;
+        });
+        const std::int64_t copies = each.producer_id < 0 ? each.attempts : 1;
+        const std::int64_t markers = std::max<std::int64_t>(each.base_offset - end, 0);
+        end += markers + copies * each.records;
+        placed.emplace_back(end, markers * kBytesOfMarker + copies * each.bytes);
+        largest[each.producer] = std::max<std::int64_t>(largest[each.producer], each.bytes);
+    }
+    if (!has_acks_zero) return 0;
+    // The batches of different producers can overtake each other.
+    for (const auto& [producer, size] : largest) bytes -= largest.size() > 1 ? size : 0;
+    for (auto each = placed.rbegin(); each != placed.rend(); ++each) {
+        if (bytes <= 0) return each->first;
+        bytes -= each->second;
+    }
+    return 0;
+}
+
 }  // namespace
 
 /// With the events of nodes, RetentionChecker decides alone if some requests are unknown. A real
@@ -129,8 +158,10 @@ DueDeletions::Limits DueDeletions::limits(const std::string& partition, sim::Ins
     if (!any_has_word(of("cleanup.policy"), "delete")) return {at};
     Limits found{at, lowest_limit(of("retention.ms")), lowest_limit(of("retention.bytes"))};
     if (found.bytes) {
+        const std::uint32_t number = ledger_.first_partition(partition);
         found.surplus_below =
-            start_of_last(*found.bytes, ledger_.sends(), ledger_.first_partition(partition), at);
+            std::max(start_of_last(*found.bytes, ledger_.sends(), number, at),
+                     start_of_last_sent(*found.bytes, ledger_.sends(), number, at));
     }
     return found;
 }
@@ -188,8 +219,13 @@ std::optional<EarlyDeletion> DueDeletions::of_record(std::uint32_t partition, st
     if (!applies() || partition == state::kNoNumber) return std::nullopt;
     const View& all = view(partition);
     const Sighting* seen = nullptr;
+    // If no client has seen the record's offset, `offset` is only the lowest possible one. Each
+    // later deletion can then be the one that removed the record.
+    const bool may_be_higher = batch && batch->base_offset == state::kNoOffset &&
+                               !ledger_.record_index().offsets(partition).find(offset);
     for (const Sighting& each : all.sightings) {
-        if (each.start > offset && (!seen || (batch && seen->event < batch->first_sent)))
+        if (each.start > offset && (!seen || (batch && seen->event < batch->first_sent) ||
+                                    (may_be_higher && each.start > seen->start)))
             seen = &each;
     }
     if (!seen) return std::nullopt;

@@ -9,6 +9,7 @@
 #include "checkers/core/checker_assert.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
+#include "checkers/properties/delivery/deleted_records.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/unchecked_records.h"
@@ -289,40 +290,6 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     return Lost{acked, &*partition.final_read, std::nullopt, state::kNoEvent, std::move(early)};
 }
 
-/// Judges the deletions of records whose producer got no offset, as with acks=0.
-void AckedSurvives::judge_without_offsets(const RunState& run, Findings& findings,
-                                          Tally& tally) const {
-    ledger_.sends().for_each([&](state::SendRef ref) {
-        const state::Send send = ledger_.sends().at(ref);
-        if (!send.ok() || send.offset != state::kNoOffset ||
-            ledger_.record_index().row_of(ref).fate != state::SendFate::kDeleted)
-            return;
-        const state::RecordLocation last = ledger_.record_index().locations_of(ref).back();
-        const auto early =
-            run.deletions().of_record(last.partition, last.offset, ledger_.sends().batch_of(ref));
-        if (!early || ledger_.sees_nodes() ||
-            run.may_compact(ledger_.partition_name(last.partition))) {
-            tally.also_deleted += 1;
-            return;
-        }
-        tally.too_early += early->is_certain ? 1 : 0;
-        const std::string summary =
-            fmt::format("record {} was deleted, although {}", ledger_.name_of(ref), early->why);
-        (early->is_certain ? findings.violations : findings.doubts)
-            .push_back({.anomaly = Anomaly::kLostWrite,
-                        .scope = scope_of(ledger_, ref, last),
-                        .at = early->seen,
-                        .describe =
-                            [summary, seen = early->seen](PropertyVerdict& verdict) {
-                                verdict.summary = verdict.observed = summary;
-                                verdict.expected = "no deletion before it is due";
-                                verdict.witness = {{seen, "violated here"}};
-                            },
-                        .producer = producer_of(ledger_, ref),
-                        .acks = send.acks});
-    });
-}
-
 std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked) const {
     if (!acked.ref.known()) return std::nullopt;
     const state::WrittenBatches& logs = ledger_.logs();
@@ -410,7 +377,8 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
                                          : lost.election,
         .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
         .producer = scope.client,
-        .acks = static_cast<std::int8_t>(acked.acks)};
+        .acks = static_cast<std::int8_t>(acked.acks),
+        .guarantee = lost.early ? guarantee_against(*lost.early, acked.ref, run) : std::nullopt};
 }
 
 Findings AckedSurvives::so_far(const RunState& run) const {

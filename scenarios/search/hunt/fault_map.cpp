@@ -37,7 +37,7 @@ ImpactInMap words_in_map(checkers::Impact impact) {
     using enum checkers::Impact;
     switch (impact) {
         case kLost: return {"lost", "lost records"};
-        case kTorn: return {"torn", "applied only a part of a transaction"};
+        case kTorn: return {"torn", "exposed an aborted or partial transaction"};
         case kSkipped: return {"skipped", "skipped records"};
         case kRepeated: return {"duplicated", "duplicated records"};
         case kWrong: return {"wrong", "gave wrong results"};
@@ -188,7 +188,8 @@ std::vector<std::string> notes_on_map(const CaseResults& results) {
                     text_in_map(results.without_faults))};
 }
 
-void add_remaining_cases(Document& document, const HuntResult& result, const std::string& out) {
+void add_remaining_cases(Document& document, const HuntResult& result, const std::string& out,
+                         const std::string& junit) {
     const CaseResults& results = *result.systematic;
     if (const std::int64_t idle = results.count(CaseState::kNotStarted); idle > 0) {
         document.paragraph(
@@ -198,17 +199,16 @@ void add_remaining_cases(Document& document, const HuntResult& result, const std
             Tone::kUnsure);
     }
     if (const std::int64_t others = results.count(CaseState::kElsewhere); others > 0) {
-        document.paragraph(
-            fmt::format("--shard, --from-case or the choice of the merged hunts left out {}.",
-                        count_of(others, "case")));
+        document.paragraph(fmt::format("--shard or the choice of the merged hunts left out {}.",
+                                       count_of(others, "case")));
     }
     const auto next = std::ranges::find(results.cases, CaseState::kRemains,
                                         [](const CaseResult& each) { return each.effect.state; });
     if (next == results.cases.end() && !results.lacks_second_faults) return;
     document.paragraph(
         fmt::format(
-            "The hunt ended before {}{}.", count_of(results.count(CaseState::kRemains), "case"),
-            results.lacks_second_faults ? " of one fault, and before all cases of two faults" : ""),
+            "The hunt has not run {}{}.", count_of(results.count(CaseState::kRemains), "case"),
+            results.lacks_second_faults ? " of one fault, nor the cases of two faults" : ""),
         Tone::kUnsure);
     std::string options = fmt::format(" --from-case {}", next - results.cases.begin() + 1);
     const Shard& shard = result.parts.front().shard;
@@ -216,6 +216,7 @@ void add_remaining_cases(Document& document, const HuntResult& result, const std
         std::ranges::count(result.parts, shard, &HuntPart::shard) == std::ssize(result.parts))
         options += fmt::format(" --shard {}/{}", shard.number(), shard.count);
     if (!out.empty() && out != "out/hunt") options += " --out " + reports::for_shell(out);
+    if (!junit.empty()) options += " --junit " + reports::for_shell(junit);
     document.code("Continue", with_hunt_options(results.command, options));
 }
 
@@ -228,11 +229,13 @@ std::string coverage_in_words(const CaseResults& results) {
     }
     const std::string all = count_of(std::ssize(results.cases), "case");
     const bool has_pairs = results.depth > 1 && !results.lacks_second_faults;
-    std::string words = fmt::format(
-        "{} {} of {} {} tried, at {} of steps",
-        results.tried() == std::ssize(results.cases) ? "all" : grouped(results.tried()) + " of",
-        all, has_pairs ? "one or two faults" : "one fault", results.tried() == 1 ? "was" : "were",
-        count_of(std::ssize(steps), "kind"));
+    std::string words =
+        fmt::format("{}{} of {} {} tried, at {} of steps",
+                    results.tried() < std::ssize(results.cases) ? grouped(results.tried()) + " of "
+                    : results.untried.empty()                   ? "all "
+                                                                : "",
+                    all, has_pairs ? "one or two faults" : "one fault",
+                    results.tried() == 1 ? "was" : "were", count_of(std::ssize(steps), "kind"));
     if (!results.untried.empty())
         words += ", but not the steps of " + reports::listed(results.untried);
     const std::vector<CaseGroup> groups = cases_by_effect(results);
@@ -248,7 +251,8 @@ bool is_clean_search(const CaseResults& results) {
            std::ranges::all_of(results.cases, is_harmless_case, &CaseResult::effect);
 }
 
-void add_case_sections(Document& document, const HuntResult& result, const std::string& out) {
+void add_case_sections(Document& document, const HuntResult& result, const std::string& out,
+                       const std::string& junit) {
     const CaseResults& results = *result.systematic;
     const std::vector<CaseGroup> groups = cases_by_effect(results);
     if (!groups.empty()) {
@@ -269,7 +273,7 @@ void add_case_sections(Document& document, const HuntResult& result, const std::
     document.heading("What the search covered");
     if (const std::string coverage = coverage_in_words(results); coverage != document.sentence())
         document.paragraph(reports::as_sentence(coverage));
-    add_remaining_cases(document, result, out);
+    add_remaining_cases(document, result, out, junit);
     document.paragraph(fmt::format("This is no proof. The search did not vary these things: {}.",
                                    fmt::join(results.not_varied, "; ")));
 }

@@ -18,10 +18,10 @@ std::string coverage_in_words(const CaseResults& results);
 bool is_clean_search(const CaseResults& results);
 
 /// Adds the effects of the cases, the cases that remain, and what was not varied. `out` is the
-/// folder of the hunt.
+/// folder of the hunt, and `junit` is its JUnit file, or empty.
 /// Requires: `result.systematic` is set.
 void add_case_sections(reports::Document& document, const HuntResult& result,
-                       const std::string& out);
+                       const std::string& out, const std::string& junit);
 /// Adds the map of the cases with one fault, and a map for each first fault of the other cases.
 void add_fault_maps(reports::Document& document, const CaseResults& results);
 /// Returns the map of the cases with one fault as an SVG picture.

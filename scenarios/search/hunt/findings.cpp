@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
+#include <string_view>
 
 #include "reports/words/quoting.h"
 #include "scenarios/plan/caveat_names.h"
@@ -41,6 +43,21 @@ void add_violations(HuntResult& result, const Outcome& outcome) {
     for (const std::string& each : outcome.violated) ++result.violations[each];
 }
 
+/// Counts the unsafe effects of a run other than a loss, and returns their names.
+std::set<std::string> add_effects(HuntResult& result, const Outcome& outcome) {
+    std::set<std::string> effects;
+    std::int64_t skipped = 0;
+    for (const checkers::ImpactTotal& each : outcome.run_impact.impacts) {
+        const std::string_view effect = checkers::effect_of(each);
+        if (effect == checkers::effect::kSkipped) skipped = std::max(skipped, each.records);
+        if (effect != checkers::effect::kLost && sim::contains(checkers::kUnsafeEffects, effect))
+            effects.emplace(effect);
+    }
+    for (const std::string& each : effects) ++result.effects[each];
+    result.skipped_records += skipped;
+    return effects;
+}
+
 Failure difference(const Outcome& first, const Outcome& second) {
     return {
         .property = kDeterminismProperty,
@@ -57,6 +74,7 @@ Findings::Findings(const HuntOptions& options) : options_(options) {
     result_.parts = {{.command = with_hunt_options(options.command, options.corpus_option),
                       .shard = options.shard}};
     if (options.systematic) result_.systematic = options.systematic->cases;
+    for (const std::string& each : options.scenarios) result_.fired_in_scenarios[each] = 0;
 }
 
 void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
@@ -85,8 +103,12 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
         add_loss_runs(result_, 1, {seed});
         add_example(kLossExample, seed);
     }
-    add_exit_code(result_, options_.source.file(seed),
-                  static_cast<int>(exit_code_of(outcome.ending)));
+    for (const std::string& effect : add_effects(result_, outcome))
+        add_example(kEffectExample + effect, seed);
+    const std::string file = options_.source.file(seed);
+    if (result_.fired_in_scenarios.contains(file))
+        result_.fired_in_scenarios[file] += std::ssize(outcome.fired);
+    add_exit_code(result_, file, static_cast<int>(exit_code_of(outcome.ending)));
     if (outcome.failures.empty()) {
         if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
         return;

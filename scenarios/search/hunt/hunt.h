@@ -81,6 +81,7 @@ struct HuntOptions {
     /// For --coverage, writes the report on HuntResult::coverage, and returns a line for the user.
     std::function<sim::Result<std::string, std::string>(const std::string&)> write_coverage = {};
     std::optional<SystematicOptions> systematic = std::nullopt;
+    std::vector<std::string> scenarios = {};  // The values of `source.file` that need a run.
 };
 
 /// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.

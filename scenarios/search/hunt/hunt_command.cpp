@@ -58,6 +58,8 @@ struct HuntFiles {
     std::filesystem::path junit;  // Empty if no JUnit file should be written.
     /// The result of the hunt that this one continues, if any.
     std::optional<HuntResult> earlier = std::nullopt;
+    bool lacks_earlier = false;  // True if the hunt continues one whose result is not there.
+    bool has_real_time = false;  // True for an application without --virtual-time.
 
     /// Returns the result together with the earlier one.
     HuntResult with_earlier(const HuntResult& result) const;
@@ -76,7 +78,7 @@ HuntResult HuntFiles::with_earlier(const HuntResult& result) const {
     HuntResult all = *earlier;
     merge(all, result);
     // An application in real time can have fewer steps than it had before.
-    if (result.systematic && !result.systematic->lacks_second_faults)
+    if (has_real_time && result.systematic && !result.systematic->lacks_second_faults)
         all.systematic->cases.resize(result.systematic->cases.size());
     return all;
 }
@@ -90,8 +92,9 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
             errors.push_back(written.error());
     };
     write(folder / kHuntFile, to_hunt_json(result, git));
-    write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder}),
-                                   "assize hunt"));
+    write(page(), reports::to_html(
+                      hunt_document(result, {.trouble = trouble, .folder = folder, .junit = junit}),
+                      "assize hunt"));
     if (result.systematic) write(folder / kFaultMapFile, fault_map_svg(*result.systematic));
     if (junit.empty()) return errors;
     const std::vector<std::string>& unwritten = errors.empty() ? result.errors : errors;
@@ -121,22 +124,7 @@ struct HuntError {
     std::string why = {};
 };
 
-/// Returns why a hunt without a failure has not tested what it describes, or an empty string.
-std::string why_untested(const HuntResult& result, const HuntRequirements& demands) {
-    constexpr std::int64_t kMostUndecidedPercent = 5;
-    if (demands.has_cases && !result.systematic) return "the search could not start";
-    for (const CorpusStatus each : {CorpusStatus::kStale, CorpusStatus::kUndecided}) {
-        if (result.corpus.contains(std::string(to_string(each))))
-            return fmt::format("a plan of the corpus is {}", to_string(each));
-    }
-    if (result.sessions && !result.sessions->gap.empty()) return result.sessions->gap;
-    if (const auto open = undecided_runs(result); open * 100 > result.runs * kMostUndecidedPercent)
-        return fmt::format("{} of {} runs are undecided, which is more than {} %", open,
-                           result.runs, kMostUndecidedPercent);
-    return result.runs > 0 && result.fired.empty() ? "the hunt injected no fault" : "";
-}
-
-HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
+HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands, bool lacks_first) {
     using enum Outcome::Ending;
     if (result.interrupted) {
         return {ExitCode::kInterrupted, "the hunt was interrupted"};
@@ -168,10 +156,21 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (const auto& search = result.systematic; search && search->is_required) {
         const std::int64_t left = search->count(CaseState::kRemains) +
                                   (demands.all_parts ? search->count(CaseState::kElsewhere) : 0);
+        if (left > 0 && lacks_first)
+            return {ExitCode::kUndecided,
+                    "the cases before --from-case have no result for the present scenario"};
         if (left > 0 || search->tried() == 0 || search->lacks_second_faults)
             return {ExitCode::kUndecided, "the search has not tried all its cases"};
     }
-    const std::string why = result.kinds.empty() ? why_untested(result, demands) : "";
+    if (!result.kinds.empty()) return {};
+    if (demands.has_cases && !result.systematic)
+        return {ExitCode::kUndecided, "the search could not start"};
+    for (const CorpusStatus each : {CorpusStatus::kStale, CorpusStatus::kUndecided}) {
+        if (result.corpus.contains(std::string(to_string(each))))
+            return {ExitCode::kUndecided,
+                    fmt::format("a plan of the corpus is {}", to_string(each))};
+    }
+    const std::string why = why_untested(result, demands.all_parts);
     return {why.empty() ? ExitCode::kHeld : ExitCode::kUndecided, why};
 }
 
@@ -248,7 +247,7 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
 ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
     result = files.with_earlier(result);
-    const HuntError trouble = trouble_of(result, demands);
+    const HuntError trouble = trouble_of(result, demands, files.lacks_earlier);
     add_stories(result, files.folder);
     const std::vector<std::string> unwritten = files.write(result, trouble.why);
     result.errors.insert(result.errors.end(), unwritten.begin(), unwritten.end());
@@ -257,7 +256,8 @@ ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const Hunt
     CommonOptions output = common;
     output.quiet = common.quiet && result.kinds.empty();  // Failures are shown even with --quiet.
     const std::string page = unwritten.empty() ? files.page().string() : "";
-    print_document(hunt_document(result, {trouble.why, code, page, {}, files.folder}), output);
+    print_document(hunt_document(result, {trouble.why, code, page, {}, files.folder, files.junit}),
+                   output);
     std::fflush(stdout);
     if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
     for (const std::string& error : result.errors) print_error(code, error);
@@ -332,15 +332,15 @@ sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
 HuntFiles files_of_hunt(const HuntSettings& settings, const HuntOptions& options) {
     HuntFiles files{settings.folder(options.shard), settings.junit};
     if (!options.systematic || options.systematic->skipped == 0) return files;
+    files.has_real_time = !settings.command.empty() && !settings.virtual_time;
     auto earlier = read_part(files.folder);
-    if (!earlier || !earlier->systematic ||
-        earlier->systematic->command != options.systematic->cases.command)
-        return files;
+    files.lacks_earlier = !earlier || !earlier->systematic ||
+                          earlier->systematic->identity() != options.systematic->cases.identity();
+    if (files.lacks_earlier) return files;
     const std::uint64_t skipped = options.systematic->skipped;
     std::vector<CaseResult>& cases = earlier->systematic->cases;
-    if (skipped >= cases.size()) return files;
     // If the user repeats cases, for example after a fix, their new results count.
-    if (cases[skipped].effect.state != CaseState::kRemains) {
+    if (skipped < cases.size() && cases[skipped].effect.state != CaseState::kRemains) {
         for (CaseResult& each : cases | std::views::drop(skipped))
             each.effect = {std::min(each.effect.state, CaseState::kRemains)};
         std::erase_if(earlier->kinds, [&](const FailureKind& each) {
@@ -517,7 +517,9 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
-    for (const std::string& path : settings.paths) {
+    std::vector<std::string> inputs = settings.paths;
+    if (settings.broker_config) inputs.push_back(*settings.broker_config);
+    for (const std::string& path : inputs) {
         if (std::error_code missing; fs::equivalent(path, settings.junit, missing))
             return print_error(ExitCode::kUsage, "--junit would replace the input " + path);
     }
@@ -565,7 +567,7 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
                            "--merge takes only the folders of shards, such as out/hunt-1of4");
     if (options.out.empty()) options.out = "out/merged";
     std::optional<HuntResult> merged;
-    std::set<std::string> searches;  // The commands, which determine the cases.
+    std::set<std::string> searches;
     bool needs_all_cases = false;
     for (const std::string& path : options.paths) {
         auto part = read_part(path);
@@ -574,7 +576,7 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
             return print_error(ExitCode::kBadInput,
                                fmt::format("{} has the same seeds as an earlier shard", path));
         }
-        searches.insert(part->systematic ? part->systematic->command : "");
+        searches.insert(part->systematic ? part->systematic->identity() : "");
         needs_all_cases |= part->systematic && part->systematic->is_required;
         if (merged) {
             merge(*merged, *part);

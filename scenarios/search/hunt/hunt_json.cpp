@@ -92,6 +92,7 @@ static void members(JsonMembers& json, CaseResults& results) {
     json.required("tried", tried);
     json.required("complete", is_complete);
     json.required("command", results.command);
+    json.optional("plan_hash", results.plan_hash);
     json.required("required", results.is_required);
     json.required("lacks_second_faults", results.lacks_second_faults);
     json.required("random_runs", results.random_runs);
@@ -161,6 +162,9 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.required("interrupted", result.interrupted);
     json.required("parts", result.parts);
     json.optional("fired", result.fired);
+    json.optional("fired_in_scenarios", result.fired_in_scenarios);
+    json.optional("effects", result.effects);
+    json.optional("skipped_records", result.skipped_records);
     json.optional("has_random_faults", result.has_random_faults);
     json.if_any("sessions", result.sessions);
     if (result.sessions) json.member("sessions").required("fired", result.fired);

@@ -54,7 +54,7 @@ std::string effect_of_failure(const Failure& failure) {
         {checkers::effect::kReordered, "reordered records"},
         {checkers::effect::kSkipped, "skipped records"},
         {checkers::effect::kStuck, "left clients or partitions stuck"},
-        {checkers::effect::kTorn, "applied only a part of a transaction"},
+        {checkers::effect::kTorn, "exposed an aborted or partial transaction"},
         {checkers::effect::kWrong, "gave wrong results"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
@@ -62,7 +62,7 @@ std::string effect_of_failure(const Failure& failure) {
         {"app.result", "gave wrong results"},
         {"app.order", "reordered records"},
         {"app.progress", "left the application stuck"},
-        {"atomicity.transaction", "applied only a part of a transaction"},
+        {"atomicity.transaction", "exposed an aborted or partial transaction"},
         {"client.protocol", "had a client that violated the protocol"},
         {"delivery.at-least-once", "did not deliver every acknowledged record"},
         {"delivery.at-most-once", "duplicated records"},
@@ -107,10 +107,12 @@ public:
         add_overview();
         for (const FailureKind& kind : result_.kinds) add_failure(kind);
         add_losses();
+        add_other_effects();
         add_caveats();
         add_open_runs();
         if (result_.systematic)
-            add_case_sections(document_, result_, options_.folder.value_or(options_.out));
+            add_case_sections(document_, result_, options_.folder.value_or(options_.out),
+                              options_.junit);
         add_tested();
         if (result_.systematic && options_.folder) add_fault_maps(document_, *result_.systematic);
         add_coverage();
@@ -138,6 +140,12 @@ private:
         return fmt::format("{} of {}", grouped(std::min(count, result_.runs)),
                            result_.systematic && random_runs() == 0 ? count_of(result_.runs, "case")
                                                                     : runs(result_.runs));
+    }
+    /// Returns a clause such as "2 of 9 runs skipped records (69 in all)".
+    std::string runs_with(const std::string& effect) const {
+        const bool is_counted = effect == checkers::effect::kSkipped;
+        return share(result_.effects.at(effect)) + " " + effect_of_failure({effect, {}}) +
+               (is_counted ? fmt::format(" ({} in all)", grouped(result_.skipped_records)) : "");
     }
     /// Returns true if the hunt generated random clusters. Some of these clusters are deliberately
     /// unsafe.
@@ -173,6 +181,10 @@ private:
         if (has_cases) {
             const bool is_clean = is_clean_search(*search) && result_.caveats.empty();
             return {is_clean ? Tone::kGood : Tone::kUnsure, "PASSED", passed};
+        }
+        if (!result_.effects.empty() && !is_swarm()) {
+            return {Tone::kUnsure, "PASSED",
+                    runs_with(result_.effects.begin()->first) + ", which is allowed or expected"};
         }
         if (result_.caveats.empty() && result_.runs_with_loss == 0)
             return {Tone::kGood, "PASSED", passed};
@@ -212,8 +224,9 @@ private:
         for (const std::string& error : result_.errors)
             document_.paragraph(as_sentence(error), Tone::kUnsure);
         if (!options_.exit_code) return;
-        const bool is_lenient = *options_.exit_code == ExitCode::kHeld &&
-                                (result_.runs_with_loss > 0 || !result_.caveats.empty());
+        const bool is_lenient =
+            *options_.exit_code == ExitCode::kHeld &&
+            (result_.runs_with_loss > 0 || !result_.caveats.empty() || !result_.effects.empty());
         const char* why =
             is_swarm()
                 ? ", because the swarm accepts known causes, and what its own unsafe settings allow"
@@ -361,6 +374,16 @@ private:
                 fmt::format("Nothing was lost with {}.", fmt::join(harmless, ", or with ")));
         }
         add_example_run(kLossExample);
+    }
+
+    void add_other_effects() {
+        if (result_.effects.empty() || !result_.kinds.empty()) return;
+        document_.heading("Unsafe effects that are allowed or expected");
+        for (const auto& [effect, count] : result_.effects) {
+            document_.paragraph(fmt::format("{}. Add --deny {} to make this fail the hunt.",
+                                            runs_with(effect), effect));
+            add_example_run(kEffectExample + effect);
+        }
     }
 
     /// Starts a report section for a list with `size` entries. A list with more than kCausesShown

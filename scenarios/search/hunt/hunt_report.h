@@ -21,7 +21,8 @@ struct HuntReportOptions {
     std::string page = {};  // The path of hunt.html, which the report names. May be empty.
     /// Set if the report is written to a file in this folder. Such a report has links and pictures.
     std::optional<std::filesystem::path> folder = std::nullopt;
-    std::filesystem::path out = {};  // The folder of the results, in which the hunt can continue.
+    std::filesystem::path out = {};    // The folder of the results, in which the hunt can continue.
+    std::filesystem::path junit = {};  // The value of --junit, if any.
 };
 
 /// Returns the report for the terminal, hunt.html and --summary. It ends with the command that

@@ -334,12 +334,51 @@ std::optional<Plan> present_plan(const Plan& saved, const PlanSource& source, st
     return first;
 }
 
+/// Returns true if two actions differ at most in the values of the settings that they contain.
+bool has_same_subject(const FaultAction& saved, const FaultAction& present) {
+    if (saved.index() != present.index()) return false;
+    if (const auto* poison = std::get_if<fault::Poison>(&saved)) {
+        const auto& other = std::get<fault::Poison>(present);
+        return poison->group == other.group && poison->partition == other.partition;
+    }
+    if (const auto* quota = std::get_if<fault::SetQuota>(&saved)) {
+        const QuotaPlan& other = std::get<fault::SetQuota>(present).table;
+        return quota->table.user == other.user && quota->table.client_id == other.client_id;
+    }
+    const auto* alter = std::get_if<fault::AlterTopic>(&saved);
+    const auto* other = std::get_if<fault::AlterTopic>(&present);
+    return alter && alter->topic == other->topic &&
+           std::ranges::all_of(
+               alter->config, [&](const auto& each) { return other->config.contains(each.first); });
+}
+
+/// Gives each saved fault the settings that it has in the present scenario, such as a quota or the
+/// reaction to a poison record. A fault stays as it is if its origin is not clear.
+void take_settings_of_faults(std::vector<FaultPlan>& saved, const std::vector<FaultPlan>& present) {
+    const std::vector<FaultPlan> before = saved;
+    for (FaultPlan& each : saved) {
+        std::vector<FaultPlan> origins = present;
+        std::erase_if(origins, [&](const FaultPlan& other) {
+            return !has_same_subject(each.action, other.action);
+        });
+        const FaultPlan* origin = sim::find_by(origins, each.begins, &FaultPlan::begins);
+        // Shrinking may have moved the fault. A fault that is saved unchanged is not its origin.
+        if (!origin && origins.size() == 1 &&
+            !sim::find_by(before, origins.front().action, &FaultPlan::action))
+            origin = &origins.front();
+        if (origin && !origin->drawn && !each.drawn &&
+            !sim::find_by(origins, each.action, &FaultPlan::action))
+            each.action = origin->action;
+    }
+}
+
 /// Returns a plan with the faults of `saved`, and the settings and requirements of `present`. If
 /// the settings are the same, it also has the saved traffic, and so repeats the failure exactly.
 Plan with_present_settings(Plan saved, Plan present) {
     if (drop_expected_violations(present) || expected_sends(saved.producers) == 0)
         present.policy.allowed.merge(saved.policy.allowed);
     if (saved.scenario != kSwarmPath) {
+        take_settings_of_faults(saved.faults, present.faults);
         saved.phases.healing.within = present.phases.healing.within;
         if (!keeps_fixed_parts(saved, present, Fixed::kClusterAndClients)) {
             std::tie(present.on, present.clients, present.kafka, present.seed, present.faults) =
@@ -461,6 +500,13 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     if (auto wrong = take_systematic(settings, options)) return sim::Failure(std::move(*wrong));
     options.source = TRY(settings.command.empty() ? plan_source(settings, choice, options.seed)
                                                   : application_source(settings.paths, choice));
+    if (options.limits.runs != 0) options.scenarios = settings.paths;
+    std::erase(options.scenarios, kSwarmPath);
+    if (options.systematic) {
+        sim::RunningHash hash;
+        hash.add(std::string_view(to_toml(options.source.plan(options.seed), Defaults::kOmitted)));
+        options.systematic->cases.plan_hash = fmt::format("{:016x}", hash.value());
+    }
     options.git = build_info().git_revision;
     if (!settings.no_shrink) options.shrink = shrink;
     options.of_run.strict = settings.strict;

@@ -80,8 +80,7 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
 void describe_cases(const FaultCases& cases, const HuntOptions& options, CaseResults& results) {
     for (std::size_t i = results.cases.size(); i < cases.all().size(); ++i) {
         const FaultCase& each = cases.all()[i];
-        const bool is_own =
-            i >= options.systematic->skipped && i % options.shard.count == options.shard.index;
+        const bool is_own = i % options.shard.count == options.shard.index;
         results.cases.push_back({to_words(each.step),
                                  each.fault.name,
                                  each.after ? static_cast<std::int64_t>(*each.after) + 1 : 0,

@@ -15,8 +15,8 @@ namespace assize::scenarios {
 /// The state of a case of a systematic hunt. The states from kPassed on count as tried, and a later
 /// one is worse.
 enum class CaseState : std::uint8_t {
-    kElsewhere,   // It belongs to another shard, or comes before --from-case.
-    kRemains,     // The hunt ended before it.
+    kElsewhere,   // It belongs to another shard.
+    kRemains,     // The hunt ended before it, or --from-case has skipped it.
     kNotStarted,  // It ran, but its fault had no effect.
     kPassed,
     kUndecided,
@@ -61,7 +61,10 @@ struct CaseResults {
     std::vector<std::string> not_varied = {};  // Phrases for the report.
     /// The services of an application that have steps at which the search injects no fault.
     std::vector<std::string> untried = {};
+    std::string plan_hash = {};  // The hash of the plan to which the cases add their faults.
 
+    /// Returns a text that is equal for two searches only if their results can be combined.
+    std::string identity() const { return plan_hash + " " + command; }
     std::int64_t count(CaseState state) const;
     std::int64_t tried() const;
     bool is_complete() const {

@@ -92,6 +92,23 @@ std::int64_t undecided_runs(const HuntResult& result) {
     return count;
 }
 
+std::string why_untested(const HuntResult& result, bool is_merged) {
+    constexpr std::int64_t kMostUndecidedPercent = 5;
+    if (result.sessions && !result.sessions->gap.empty()) return result.sessions->gap;
+    if (const auto open = undecided_runs(result); open * 100 > result.runs * kMostUndecidedPercent)
+        return fmt::format("{} of {} runs are undecided, which is more than {} %", open,
+                           result.runs, kMostUndecidedPercent);
+    if (result.runs > 0 && result.fired.empty()) return "the hunt injected no fault";
+    for (const auto& [scenario, fired] : result.fired_in_scenarios) {
+        if (result.best_exit_codes.contains(scenario)) {
+            if (fired == 0) return "the hunt injected no fault into " + scenario;
+        } else if (is_merged || result.parts.front().shard.count == 1) {
+            return "the hunt made no run of " + scenario;
+        }
+    }
+    return "";
+}
+
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
     return sim::find_where(kinds, [&](const FailureKind& each) {
         return each.failure.signature == failure.signature;
@@ -165,6 +182,9 @@ void merge(HuntResult& into, const HuntResult& part) {
     if (part.systematic && into.systematic) into.systematic->merge(*part.systematic);
     if (!into.systematic) into.systematic = part.systematic;
     add_counts(into.fired, part.fired);
+    add_counts(into.fired_in_scenarios, part.fired_in_scenarios);
+    add_counts(into.effects, part.effects);
+    into.skipped_records += part.skipped_records;
     into.has_random_faults |= part.has_random_faults;
     into.trace_hash ^= part.trace_hash;
     into.events += part.events;

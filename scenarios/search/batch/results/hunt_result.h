@@ -100,6 +100,7 @@ struct ExampleRun {
 };
 inline constexpr const char* kLossExample = "loss";
 inline constexpr const char* kCaveatExample = "caveat: ";
+inline constexpr const char* kEffectExample = "effect: ";
 
 /// Runs that had faults of one kind only.
 struct SingleFault {
@@ -170,11 +171,21 @@ struct HuntResult {
     std::map<std::string, std::int64_t> best_exit_codes = {};
     /// One example run for data loss, for each known cause of violations, and for each kind of
     /// inconclusive run. The keys are, respectively, kLossExample, kCaveatExample followed by the
-    /// id of the cause, and the keys of `open`.
+    /// id of the cause, and the keys of `open`. The keys of `effects` follow kEffectExample.
     std::map<std::string, ExampleRun> examples = {};
     /// For each guarantee that was exercised, the number of runs that violated it.
     std::map<std::string, std::int64_t> violations = {};
+    /// For each scenario that the user has named, the number of faults that had an effect. It is
+    /// empty if the user has asked for no new run.
+    std::map<std::string, std::int64_t> fired_in_scenarios = {};
+    /// For each unsafe effect other than a loss, the number of runs that had it.
+    std::map<std::string, std::int64_t> effects = {};
+    std::int64_t skipped_records = 0;  // The total of all runs.
 };
+
+/// Returns why the runs of a hunt have not tested what it describes, or an empty string. A single
+/// shard need not run every scenario, unless it `is_merged` and so stands for the whole hunt.
+std::string why_untested(const HuntResult& result, bool is_merged);
 
 /// Returns the number of runs that had no failure, but could not be fully checked.
 std::int64_t undecided_runs(const HuntResult& result);

@@ -53,6 +53,7 @@ DUPLICATE = NO_FAULT.replace('acks = "1"', '"enable.idempotence" = false') + """
 when = { event = "batch_appended", partition = "orders-0" }
 message = { api = "Produce", side = "response", fate = "drop", count = 1 }
 """
+SHORT = NO_FAULT.replace('"6s"', '"1s"').replace('"1"', '"all"')
 ACKS_ALL = "--set=producer.0.config.acks=all"
 
 
@@ -117,6 +118,15 @@ class Failures(Hunts):
     def test_skipped_records_fail_the_hunt(self):
         self.assert_hunt_names_and_saves("auto_commit_skips", "skipped records")
 
+    def test_skipped_records_that_are_allowed_are_reported(self):
+        self.write_without_expectations("auto_commit_skips")
+        output = self.hunt(HELD, "--runs=1", "--allow=skipped")
+        self.assertRegex(output, r"\APASSED: 1 of 1 run skipped records \([1-9]\d* in all\)")
+        self.assertIn("--deny skipped", self.assize(HELD, "hunt", "--merge", "out/hunt"))
+
+    def test_an_aborted_read_is_named(self):
+        self.assert_hunt_names_and_saves("default_reader_sees_aborts", "aborted")
+
     def test_a_stuck_cluster_fails_the_hunt(self):
         self.assert_hunt_names_and_saves("probe_kills_recovery", "stuck")
 
@@ -179,10 +189,45 @@ class Untested(Hunts):
         self.write(NO_FAULT)
         self.assize(USAGE, "hunt", "own.toml", "--runs=1", "--junit=./own.toml")
 
+    def test_the_junit_file_does_not_replace_the_settings_of_the_brokers(self):
+        self.write(NO_FAULT)
+        (self.folder / "b.properties").write_text("num.partitions=1\n", encoding="utf-8")
+        self.assize(USAGE, "hunt", "own.toml", "--runs=1", "--broker-config=b.properties",
+                    "--junit=b.properties")
+
+    def test_each_named_scenario_needs_a_run_and_a_fault(self):
+        self.write(NO_FAULT + CRASH_AT_APPEND)
+        other = self.folder / "other.toml"
+        other.write_text(NO_FAULT + CRASH_AT_APPEND, encoding="utf-8")
+        both = "hunt", "own.toml", "other.toml", "--seed=2", "-j1"
+        self.assertIn("no run of other.toml", self.assize(UNDECIDED, *both, "--runs=1"))
+        # Each of these shards has only one of the scenarios.
+        for shard in "1/2", "2/2":
+            self.assize(HELD, *both, "--runs=2", "--shard", shard)
+        self.assize(HELD, "hunt", "--merge", "out/hunt-1of2", "out/hunt-2of2")
+        self.assize(UNDECIDED, "hunt", "--merge", "out/hunt")
+        other.write_text(NO_FAULT, encoding="utf-8")
+        self.assertIn("no fault into other.toml", self.assize(UNDECIDED, *both, "--runs=2"))
+
+    def test_skipped_cases_need_an_earlier_result(self):
+        self.write(SHORT)
+        self.hunt(UNDECIDED, "--systematic", "--runs=1", "--out=elsewhere")
+        last = self.result("elsewhere")["systematic"]["cases"]
+        output = self.hunt(UNDECIDED, "--systematic", "--from-case", last)
+        self.assertRegex(output, r"(?s)\AINCOMPLETE: 1 of .*have no result.*--from-case 1 ")
+
+    def test_earlier_results_do_not_count_for_a_changed_scenario(self):
+        self.write(SHORT)
+        self.hunt(UNDECIDED, "--systematic", "--runs=3")
+        self.write(SHORT.replace("rate = 20", "rate = 21"))
+        output = self.hunt(UNDECIDED, "--systematic", "--from-case=4", "--runs=1")
+        self.assertRegex(output, r"(?s)\AINCOMPLETE: 1 of .*have no result")
+
     def test_the_command_that_continues_a_hunt_keeps_the_earlier_results(self):
-        self.write(NO_FAULT.replace('"6s"', '"1s"').replace('"1"', '"all"'))
+        self.write(SHORT)
         output = self.hunt(UNDECIDED, "--systematic", "--runs=3", "--out=own folder")
         command = shlex.split(re.search("Continue: +assize (.*)", output)[1])
+        self.assertEqual(command[-2:], ["--junit", "hunt.xml"])
         for _ in range(2):
             self.assertRegex(self.assize(UNDECIDED, *command, "--runs=2"), r"\AINCOMPLETE: 5 of")
         self.assertEqual(self.result("own folder")["systematic"]["tried"], 5)
@@ -220,6 +265,17 @@ class SavedFailures(Hunts):
         self.assertIn("corpus is stale", self.hunt(
             UNDECIDED, *again, ACKS_ALL, "--set=cluster.brokers=2", "--set=fault.0.crash=broker-2",
             "--set=topic.0.assignment=[[1, 2]]"))
+
+    def test_a_saved_fault_has_the_present_settings_and_stays_if_the_scenario_drops_it(self):
+        self.write_without_expectations("poison_crash_loop")
+        self.hunt(VIOLATED, "--runs=1", "--no-shrink", "--corpus=corpus")
+        fix = "--set=fault.0.poison.policy=dead_letter"
+        self.hunt(HELD, "--runs=1", "--corpus=corpus", fix)
+        # Shrinking can move the fault.
+        self.edit(next(self.folder.glob("corpus/*/*.toml")), 'at = "5s"', 'at = "4s"')
+        self.hunt(HELD, "--runs=0", "--corpus=corpus", fix)
+        self.edit(self.folder / "own.toml", "poison = .*", 'crash = "broker-1"')
+        self.hunt(VIOLATED, "--runs=0", "--corpus=corpus")
 
     def test_a_saved_failure_keeps_the_options_of_its_hunt(self):
         self.write(DUPLICATE)

@@ -140,7 +140,7 @@ class Reports(Searches):
         output = self.search(UNDECIDED, "--runs", "20", "--out", "first")
         self.assertRegex(output, r"^INCOMPLETE: 20 of \d+ cases")
         self.assertFalse(self.result("first")["systematic"]["complete"])
-        self.printed(HELD, "Continue", output, "--out", "rest")
+        self.printed(UNDECIDED, "Continue", output, "--out", "rest")
         self.call(UNDECIDED, PROGRAM, "hunt", "--merge", "rest")
         self.assertRegex(self.call(HELD, PROGRAM, "hunt", "--merge", "first", "rest"),
                          "^PASSED: all")

@@ -73,10 +73,8 @@ class HuntGaps(ServeTest):
         wait = "import time; time.sleep(1)\n"
         output = self.hunt(0, APP + SECOND, "--virtual-time", "--runs", 1, before=wait)
         self.assertRegex(output, r"\APASSED: .*not the steps of the service second")
-        last = self.result["systematic"]["cases"]
-        output = self.hunt(2, APP + SECOND, "--virtual-time", "--from-case", last, "--out",
-                           self.folder / "rest", before=wait)
-        self.assertRegex(output, r"\AINCOMPLETE: (?s:.*)cannot try the steps of the service second")
+        output = self.hunt(2, APP + SECOND, "--virtual-time", "--from-case", 2, before=wait)
+        self.assertRegex(output, r"\AINCOMPLETE: \d+ cases (?s:.*)cannot try the steps of the")
 
     def test_a_service_that_is_used_at_its_own_port_in_real_time_is_not_tested(self):
         with socket.create_server(("127.0.0.1", 0)) as free:

@@ -62,6 +62,8 @@ class Catalogue(WithProgram):
     def test_each_caveat_is_the_only_cause_in_its_scenario_and_fails_it_if_denied(self):
         def run_both(caveat):
             line = f"run {caveat['scenario']} --json --out {caveat['id']}"
+            if (LIBRARY / f"operations/{caveat['scenario']}.toml").exists():
+                line += " --allow lost,skipped,stuck,failed-sends"  # An incident expects nothing.
             return self.start(line), self.start(f"{line} --deny {caveat['id']}")
 
         with ThreadPoolExecutor(2) as pool:

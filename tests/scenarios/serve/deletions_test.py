@@ -19,6 +19,20 @@ phases = {{ faults = "30s" }}
 RESTORED = """fault = [{ at = "1s", for = "2s", \
 alter_topic = { topic = "t", config = { "retention.ms" = 1000 } } }]"""
 
+FAILOVER = """
+cluster = {{ timeouts = "short" }}
+topic = [{{ name = "t", assignment = [[1, 2, 3]] }}]
+producer = [{{ topic = "t", rate = 20, config = {{ acks = {acks} }} }}]
+phases = {{ faults = "9s" }}
+fault = [
+  {{ at = "1s", for = "1500ms", cut = {{ from = ["broker-1"], to = ["broker-2", "broker-3"] }} }},
+  {{ at = "2s", for = "4s", crash = "broker-1" }},
+  {{ at = "{at}", delete_records = {{ partition = "t-0", before = {before} }} }},
+]
+"""
+ACKS_0 = "config = { acks = 0 }"
+CONSUMER = 'consumer = [{ topics = ["t"] }]'
+
 
 class Deletions(ServeTest):
     def verdict(self, code: int, *arguments) -> dict:
@@ -52,8 +66,7 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
                 ("retention.ms=3600000", {"topic": '"retention.ms" = 3600000', "rest": default}),
                 ("retention.ms=604800000", {"topic": '"message.timestamp.type" = "LogAppendTime"',
                                             "producer": 'timestamps = ["-720h", "-719h"]'}),
-                ("retention.ms=604800000", {"producer": "config = { acks = 0 }",
-                                            "rest": 'consumer = [{ topics = ["t"] }]'})):
+                ("retention.ms=604800000", {"producer": ACKS_0, "rest": CONSUMER})):
             with self.subTest(reason, **parts):
                 verdict = self.with_bug(1, **parts)
                 self.assertIn(reason, property_of(verdict, SURVIVES)["summary"])
@@ -68,6 +81,48 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
     def test_a_deletion_by_a_replaced_limit_is_undecided(self):
         self.assertIn("cannot tell whether their deletion was due",
                       property_of(self.with_bug(2, rest=RESTORED), SURVIVES)["summary"])
+
+    def test_a_deletion_by_a_replaced_limit_is_undecided_with_acks_0(self):
+        self.with_bug(2, producer=ACKS_0, rest=RESTORED)
+
+    def test_due_deletions_pass_and_are_counted_with_acks_0(self):
+        acks = [f"--set=producer.{each}.config.acks=0" for each in range(8)]
+        for readers in ([], ["--set=consumer=[]"]):
+            with self.subTest(readers):
+                counts = {self.verdict(0, DUE, *acks, *readers, *view)["account"]["deleted"]
+                          for view in ([], ["--clients-only"])}
+                self.assertEqual(len(counts), 1)
+                self.assertGreater(min(counts), 200)
+
+    def test_weak_acks_do_not_excuse_an_early_deletion(self):
+        for acks, topic, readers in ((0, "", ""), (0, "", CONSUMER), (1, "", ""),
+                                     (0, '"retention.bytes" = 3000', "")):
+            with self.subTest(acks=acks, topic=topic, readers=readers):
+                verdict = self.with_bug(1, topic, f"config = {{ acks = {acks} }}",
+                                        readers + '\nexpect = { allow = ["lost"] }')
+                self.assertIn("before it is due", property_of(verdict, SURVIVES)["reason"])
+                self.assertGreater(verdict["account"]["lost"], 10)
+
+    def failover(self, code: int, *options, **parts) -> dict:
+        """Returns the verdict on a run that loses records in an election, and deletes others."""
+        path = self.folder / "failover.toml"
+        path.write_text(FAILOVER.format(**parts))
+        return self.verdict(code, path, "--max-rerun-events=0", *options)
+
+    def test_a_deletion_does_not_hide_a_loss_with_acks_0(self):
+        for at, before in (("0s", 1), ("8s", 60)):
+            with self.subTest(before=before):
+                inside, outside = (self.failover(1, *view, acks=0, at=at, before=before)["account"]
+                                   for view in ([], ["--clients-only"]))
+                self.assertGreater(inside["lost"], 0)
+                self.assertEqual((outside["lost"], outside["deleted"]), (inside["lost"], before))
+
+    def test_a_loss_in_an_election_is_no_early_deletion(self):
+        for acks in (0, 1):
+            with self.subTest(acks=acks):
+                verdict = self.failover(0, "--clients-only", "--allow=lost", acks=acks, at="8s",
+                                        before=60)
+                self.assertGreater(verdict["account"]["lost"], 0)
 
     def test_a_wrong_clock_is_the_known_cause_of_a_loss(self):
         verdict = self.verdict(0, "clock_jump_deletes_records", "--clients-only")

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "checkers/properties/delivery/deleted_records.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/unchecked_records.h"
 
@@ -27,6 +28,7 @@ RecordClass class_by_copies(
             may_survive_unread(send, run) || may_have_unseen_tombstone(send, run);
         return may_exist ? RecordClass::kUnchecked : RecordClass::kLost;
     }
+    if (is_gone_unseen(send, run.ledger())) return RecordClass::kDeleted;
     const RecordClass* found = std::end(kPrecedenceOfCopies);
     index.for_each_location(send, [&](const state::RecordLocation& copy) {
         if (copy.survives || copy.deleted)

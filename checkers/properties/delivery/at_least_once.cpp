@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/property_table.h"
+#include "checkers/properties/delivery/deleted_records.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/unchecked_records.h"
@@ -114,6 +115,7 @@ private:
             }
             return;
         }
+        if (is_gone_unseen(send, ledger_)) return;
         if (row.fate == SendFate::kOpen && !ledger_.sees_nodes()) {
             found_.unchecked += 1;
             if (found_.why_unchecked.empty())

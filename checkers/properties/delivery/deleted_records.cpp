@@ -224,6 +224,14 @@ std::optional<Guarantee> guarantee_against(const EarlyDeletion& early, state::Se
     return guaranteed(kOnlyDueDeletions);
 }
 
+bool is_gone_unseen(state::SendRef record, const state::Ledger& ledger) {
+    const state::Send send = ledger.sends().at(record);
+    return !ledger.sees_nodes() && send.ok() && send.offset == state::kNoOffset &&
+           send.batch != state::kNoNumber && send.partition != state::kNoNumber &&
+           ledger.record_index().locations_of(record).empty() &&
+           ledger.record_index().row_of(record).fate == state::SendFate::kOpen;
+}
+
 /// Judges the deletions of records whose producer got no offset, as with acks=0.
 void AckedSurvives::judge_without_offsets(const RunState& run, Findings& findings,
                                           Tally& tally) const {
@@ -239,9 +247,7 @@ void AckedSurvives::judge_without_offsets(const RunState& run, Findings& finding
         }
         const auto locations = ledger_.record_index().locations_of(ref);
         if (fate == state::SendFate::kDeleted) missing[locations.back().partition].push_back(ref);
-        if (fate == state::SendFate::kOpen && locations.empty() && sends.batch_of(ref) &&
-            send.partition != state::kNoNumber)
-            missing[send.partition].push_back(ref);
+        if (is_gone_unseen(ref, ledger_)) missing[send.partition].push_back(ref);
     });
     for (auto& [partition, records] : missing) {
         std::ranges::sort(records, {},

@@ -13,4 +13,8 @@ namespace assize::checkers {
 std::optional<Guarantee> guarantee_against(const EarlyDeletion& early, state::SendRef record,
                                            const RunState& run);
 
+/// Returns true if no client has seen an offset of an acknowledged record, and records of its
+/// partition were deleted. AckedSurvives alone decides whether it is deleted, lost or unchecked.
+bool is_gone_unseen(state::SendRef record, const state::Ledger& ledger);
+
 }  // namespace assize::checkers

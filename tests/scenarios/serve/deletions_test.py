@@ -94,6 +94,13 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
                 self.assertEqual(len(counts), 1)
                 self.assertGreater(min(counts), 200)
 
+    def test_due_deletions_with_acks_0_leave_no_other_check_undecided(self):
+        path = self.folder / "mixed.toml"
+        path.write_text(ONE_TOPIC.format(
+            topic='"retention.ms" = 2000', producer=ACKS_0 + ' }, { topic = "t", rate = 5',
+            rest=""))
+        self.assertGreater(self.verdict(0, path, "--clients-only")["account"]["deleted"], 200)
+
     def test_weak_acks_do_not_excuse_an_early_deletion(self):
         for acks, topic, readers in ((0, "", ""), (0, "", CONSUMER), (1, "", ""),
                                      (0, '"retention.bytes" = 3000', "")):

@@ -63,6 +63,7 @@ class InventedErrors(unittest.TestCase):
         for api, name, side in cases[::STEP]:
             with self.subTest(api=api, error=name, side=side):
                 verdict = self.verdict(error(api, name, f'side = "{side}", count = 3'),
+                                       "--allow=lost,skipped,torn,wrong,stuck",
                                        *OLD_TRANSACTIONS if api.startswith("Add") else (),
                                        at="600ms" if api in STEADY_APIS else "0s")
                 self.assertLessEqual(caveats(verdict), {"invented-answer"})

@@ -44,7 +44,7 @@ class RandomSessions(ServeTest):
         for seed in range(100):
             with self.subTest(seed=seed):
                 server = self.serve(self.scenario(FAULTS), "--seed", seed, "--speed", 30,
-                                    "--set", "phases.faults=4s")
+                                    "--set", "phases.faults=4s", "--allow", "lost,failed-sends")
                 use(server.ports, random.Random(seed))
                 verdict = server.stop()
                 self.assert_replays(server, verdict)

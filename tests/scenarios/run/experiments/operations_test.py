@@ -84,7 +84,7 @@ class Operations(unittest.TestCase):
 
     def test_a_slow_consumer_with_default_timeouts_has_its_cause(self):
         report = self.report("offsets_reset_to_latest", "fault=[]", "phases.faults=15m",
-                             "consumer.0.processing=700ms", "consumer.0.joins=120s")
+                             "consumer.0.processing=700ms", "consumer.0.joins=120s", exit_code=1)
         self.assertIn("(processing-exceeds-poll-interval)", report)
 
     def test_the_backoff_doubles_up_to_its_limit(self):

@@ -59,12 +59,8 @@ public:
         }
         // An offset that no due deletion accounts for had one of the other missing records.
         for (const auto& [ref, early] : not_due_) {
-            if (may_be_above_high_watermark() && !find_free_offset()) {
-                unknown += 1;
-                continue;
-            }
             if (!find_free_offset() || has_other_writes_ || is_compacted_) {
-                add_loss(ref, "is missing, and its deletion was not due: " + early.why, early.seen);
+                add_missing(ref, "its deletion was not due: " + early.why, early.seen);
                 continue;
             }
             next_ += 1;
@@ -105,25 +101,36 @@ private:
         const state::ReadSpan* read = ledger_.record_index().final_read(partition_);
         if (ledger_.logs().at(partition_).topic_deletion()) {
             const auto unasked = run_.deletions().of_topic(topic_of(name_));
-            if (unasked) return add_early(ref, *unasked);
-            deleted += 1;
+            if (unasked) add_early(ref, *unasked);
+            deleted += unasked ? 0 : 1;
         } else if (!read || may_survive_unread(ref, run_)) {
             unknown += 1;
         } else if (holes_ > 0 && (is_replaced(ref) || may_be_replaced(ref))) {
             holes_ -= 1;
             (is_replaced(ref) ? deleted : unknown) += 1;
-        } else if (!find_free_offset() && may_be_above_high_watermark()) {
-            unknown += 1;
-        } else if (!find_free_offset()) {
-            add_loss(ref, "is missing, and too few offsets were deleted to account for it",
-                     read->final_read);
+        } else if (find_free_offset()) {
+            judge_at_free_offset(ref);
         } else {
-            auto early =
-                run_.deletions().of_record(partition_, next_, ledger_.sends().batch_of(ref));
-            if (is_replaced(ref)) early.reset();
-            if (early && early->is_certain) return not_due_.push_back({ref, std::move(*early)});
-            next_ += 1;
-            (early ? unknown : deleted) += 1;
+            add_missing(ref, "too few offsets were deleted to account for it", read->final_read);
+        }
+    }
+
+    void judge_at_free_offset(state::SendRef ref) {
+        auto early = run_.deletions().of_record(partition_, next_, ledger_.sends().batch_of(ref));
+        if (is_replaced(ref)) early.reset();
+        if (early && early->is_certain) {
+            not_due_.emplace_back(ref, std::move(*early));
+            return;
+        }
+        next_ += 1;
+        (early ? unknown : deleted) += 1;
+    }
+
+    void add_missing(state::SendRef ref, const std::string& why, sim::EventId seen) {
+        if (may_be_above_high_watermark() && !find_free_offset()) {
+            unknown += 1;
+        } else {
+            add_loss(ref, "is missing, and " + why, seen);
         }
     }
 

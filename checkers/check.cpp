@@ -124,7 +124,7 @@ bool has_tried_to_send(const RunImpact& impact) {
 }
 
 void require_declaration(Verdict& verdict) {
-    if (verdict.is_app_unchecked && !verdict.policy.allowed.contains(kUnchecked))
+    if (verdict.is_app_unchecked && !verdict.policy.allowed.contains(kNothingToCheck))
         verdict.unknowns.emplace_back(
             "[app] has no delivery, result or check, so the results of the application were not "
             "checked. --allow unchecked accepts this");
@@ -136,7 +136,7 @@ void require_records_so_far(Verdict& verdict) {
     if (impact.acknowledged > 0) return;
     verdict.has_acknowledged_nothing =
         sim::find_by(impact.impacts, Impact::kRefused, &ImpactTotal::impact) != nullptr;
-    if (!verdict.policy.allowed.contains(kUnchecked))
+    if (!verdict.policy.allowed.contains(kNothingToCheck))
         verdict.unknowns.emplace_back("no record has been acknowledged so far");
 }
 
@@ -144,7 +144,7 @@ void require_records_so_far(Verdict& verdict) {
 void require_records(const Requirements& required, Verdict& verdict) {
     const RunImpact& impact = verdict.run_impact;
     verdict.has_acknowledged_nothing = impact.acknowledged == 0 && has_tried_to_send(impact);
-    if (required.policy.allowed.contains(kUnchecked) ||
+    if (required.policy.allowed.contains(kNothingToCheck) ||
         std::ranges::any_of(verdict.properties, &PropertyVerdict::has_violation))
         return;
     if (!has_tried_to_send(impact)) verdict.unknowns.emplace_back("no record was sent");

@@ -33,6 +33,6 @@ inline constexpr auto kStrictEffects = std::span(kEffectNames).first<7>();
 
 /// If this name is allowed, a run can pass although it has nothing to check: its application
 /// declares no results, it has no record, or its faults met no record.
-inline constexpr std::string_view kUnchecked = "unchecked";
+inline constexpr std::string_view kNothingToCheck = "unchecked";
 
 }  // namespace assize::checkers

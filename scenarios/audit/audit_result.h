@@ -179,7 +179,7 @@ struct AuditPolicy {
     bool fails(const Row& row, ImpactKind impact) const;
     /// Returns true if the row has unchecked records, which may hide an impact that is not allowed.
     bool doubts(const Row& row) const;
-    bool allows_unchecked() const { return named.allowed.contains(checkers::kUnchecked); }
+    bool allows_unchecked() const { return named.allowed.contains(checkers::kNothingToCheck); }
 };
 
 struct AuditResult {

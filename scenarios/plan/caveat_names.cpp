@@ -17,18 +17,18 @@ std::optional<std::string> check_caveat_id(std::string_view id) {
 }
 
 std::optional<std::string> check_allowed_name(std::string_view name) {
-    const bool is_special = name == checkers::kUnchecked || name == kKnownCauses;
+    const bool is_special = name == checkers::kNothingToCheck || name == kKnownCauses;
     return is_special ? std::nullopt : check_denied_name(name);
 }
 
 std::optional<std::string> check_denied_name(std::string_view name) {
     if (checkers::find_caveat(name) || sim::contains(checkers::kEffectNames, name))
         return std::nullopt;
-    if (name == checkers::kUnchecked || name == kKnownCauses)
+    if (name == checkers::kNothingToCheck || name == kKnownCauses)
         return fmt::format("'{}' can only be allowed", name);
     auto known = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
     known.insert(known.end(), checkers::kEffectNames.begin(), checkers::kEffectNames.end());
-    known.emplace_back(checkers::kUnchecked);
+    known.emplace_back(checkers::kNothingToCheck);
     return fmt::format(
         "there is no effect or caveat '{}'{}; the effects are {}, and assize list caveats names "
         "the caveats",

@@ -15,7 +15,7 @@ checkers::CaveatPolicy policy_of_run(const Plan& plan, const RunOptions& options
     // A plan without clients that is about the recovery of the cluster needs no records.
     if (plan.producers.empty() && !plan.app && !options.external_clients &&
         plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
-        policy.allowed.emplace(checkers::kUnchecked);
+        policy.allowed.emplace(checkers::kNothingToCheck);
     return policy;
 }
 
@@ -56,7 +56,8 @@ checkers::Requirements requirements_of(const Plan& plan, const RunOptions& optio
 }
 
 bool is_empty_run(const Plan& plan, const RunResult& result) {
-    if (result.served || result.verdict.policy.allowed.contains(checkers::kUnchecked)) return false;
+    if (result.served || result.verdict.policy.allowed.contains(checkers::kNothingToCheck))
+        return false;
     // After `assize shrink`, a plan may fail without sending any record.
     const auto is_violated = [](const checkers::PropertyVerdict& each) {
         return each.caveat || (each.status == checkers::Status::kViolated &&

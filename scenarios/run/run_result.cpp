@@ -24,7 +24,7 @@ ExitCode exit_code_of(const RunResult& result) {
     const bool is_unused = verdict.clients && verdict.clients->requests.empty() &&
                            verdict.run_impact.sent == 0 && !result.lacks_verdict() &&
                            !result.stopped_early &&
-                           !verdict.policy.allowed.contains(checkers::kUnchecked);
+                           !verdict.policy.allowed.contains(checkers::kNothingToCheck);
     return exit_code_for(
         {{result.crash.has_value(), kCrashed},
          {!result.file_errors.empty(), kCannotWrite},

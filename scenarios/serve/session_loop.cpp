@@ -273,7 +273,7 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
     const bool has_records = result.stats.records_acked > 0;
     const bool is_spare = !has_records && (source_.is_resetting() || has_tested_);
     if ((concerns_test || is_spare) && (!plan_.app || !was_used))
-        required.policy.allowed.emplace(checkers::kUnchecked);
+        required.policy.allowed.emplace(checkers::kNothingToCheck);
     has_tested_ = has_tested_ || concerns_test || has_records;
     required.expects_loss = expects_loss();
     // A test ends its faults as a matter of course, which must not hide a misspelt target.
@@ -296,8 +296,8 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
 void SessionLoop::save_expectations(const checkers::Verdict& verdict) {
     if (!source_.is_resetting() && steering_.resets() == 0) return;
     Plan plan = plan_;
-    if (verdict.policy.allowed.contains(checkers::kUnchecked))
-        plan.policy.allowed.emplace(checkers::kUnchecked);
+    if (verdict.policy.allowed.contains(checkers::kNothingToCheck))
+        plan.policy.allowed.emplace(checkers::kNothingToCheck);
     for (const checkers::Expectation& each : verdict.expectations) {
         if (each.caveat.empty()) plan.expect[each.property] = each.expected;
     }

@@ -175,7 +175,7 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
         plan.consumers.clear();
         plan.pipelines.clear();
         plan.app = AppPlan{.until = AppUntil::kExit};
-        plan.policy.allowed.emplace(checkers::kUnchecked);  // The user has written no [app].
+        plan.policy.allowed.emplace(checkers::kNothingToCheck);  // The user has written no [app].
         return plan;
     };
     return PlanSource{

@@ -43,6 +43,7 @@ TEST_P(WithZooKeeper, has_no_unexplained_violation_or_is_rejected_with_the_reaso
     }
     scenario.expect.clear();
     scenario.expected_caveats.clear();
+    scenario.limits.clear();
     scenario.policy = {.allowed = {checkers::kEffectNames.begin(), checkers::kEffectNames.end()}};
     const Outcome outcome = attempt(plan_of(scenario, scenario.seed));
     using enum Outcome::Ending;

@@ -12,7 +12,7 @@ inline RunOptions only_guarantees() {
     RunOptions options;
     for (const std::string_view each : checkers::kEffectNames)
         options.caveats.allowed.emplace(each);
-    options.caveats.allowed.emplace(checkers::kUnchecked);
+    options.caveats.allowed.emplace(checkers::kNothingToCheck);
     return options;
 }
 

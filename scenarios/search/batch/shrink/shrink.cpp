@@ -318,7 +318,7 @@ void Shrinker::take(const VariationRunner::Hit& hit) {
     mark_saved_faults(shrunk_.plan, hit.outcome);
     // If the failure needs no record, its fix must pass without one.
     if (expected_sends(shrunk_.plan.producers) == 0)
-        shrunk_.plan.policy.allowed.emplace(checkers::kUnchecked);
+        shrunk_.plan.policy.allowed.emplace(checkers::kNothingToCheck);
 }
 
 bool Shrinker::remove_unneeded_faults() {

@@ -266,7 +266,7 @@ void ApplicationHunt::note_untried_services(const HuntedSession& first) {
     }
     if (gap.empty() && results.is_required && !results.untried.empty())
         gap = "the hunt cannot try the steps of " + reports::listed(results.untried);
-    if (!first.summary->verdict.policy.allowed.contains(checkers::kUnchecked))
+    if (!first.summary->verdict.policy.allowed.contains(checkers::kNothingToCheck))
         result().sessions->gap = gap;
 }
 

@@ -400,6 +400,7 @@ std::string reported_in_words(const ClientError& error) {
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     // The verdict can have a higher count of lost records, because it includes the records that
     // were deleted too early.
+    run_impact.lost += exposure_of(verdict, Property::kAckedSurvives, "lost_without_offset");
     run_impact.lost = std::max(
         run_impact.lost, violations_of(verdict, Property::kAckedSurvives) -
                              exposure_of(verdict, Property::kAckedSurvives, "at_another_offset"));

@@ -339,6 +339,7 @@ Findings AckedSurvives::finish(const RunState& run) {
             findings.violations.push_back(std::move(each));
         }
     }
+    const std::int64_t with_offset = std::ssize(findings.violations);
     if (without_offset_ > 0) judge_without_offsets(run, findings, found);
     findings.was_tested = found.acknowledged > 0;
     findings.reports_doubts_first = found.unknown > 0 && found.has_unknown_with_all;
@@ -350,6 +351,8 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"without_offset", without_offset_}};
     if (found.moved > 0) findings.exposure["at_another_offset"] = found.moved;
     if (found.too_early > 0) findings.exposure["deleted_too_early"] = found.too_early;
+    if (const std::int64_t more = std::ssize(findings.violations) - with_offset; more > 0)
+        findings.exposure["lost_without_offset"] = more;
     if (found.also_deleted > 0) findings.exposure["also_deleted"] = found.also_deleted;
     if (found.unknown <= 0) return findings;
     std::string why = found.why_unknown.empty() ? kUnseenTombstone : found.why_unknown;

@@ -21,7 +21,7 @@ namespace {
 constexpr const char* kOnlyDueDeletions = "no setting lets Kafka delete a record before it is due";
 
 /// Judges the missing records of one partition whose producers got no offsets. Requires: The run
-/// has ended, and has no events of nodes.
+/// has ended.
 class RecordsWithoutOffsets {
 public:
     RecordsWithoutOffsets(std::uint32_t partition, const RunState& run)
@@ -80,7 +80,7 @@ private:
         bool is_shared = false;  // Several producers use the key, so its last record is unknown.
     };
 
-    /// A consumer has read the record, so its offset is known.
+    /// A consumer has read the record, or a node has shown it, so its offset is known.
     void judge_seen(state::SendRef ref) {
         const state::RecordLocation last = ledger_.record_index().locations_of(ref).back();
         const auto early =
@@ -88,7 +88,8 @@ private:
         if (!early || is_replaced(ref)) {
             deleted += 1;
         } else if (!early->is_certain || may_be_replaced(ref)) {
-            unknown += 1;
+            // The events of the nodes settle what clients cannot know.
+            (ledger_.sees_nodes() ? deleted : unknown) += 1;
         } else {
             add_early(ref, *early);
             violations.back().scope = scope_of(ledger_, ref, last);
@@ -248,10 +249,6 @@ void AckedSurvives::judge_without_offsets(const RunState& run, Findings& finding
         const state::Send send = sends.at(ref);
         if (!send.ok() || send.offset != state::kNoOffset) return;
         const state::SendFate fate = ledger_.record_index().row_of(ref).fate;
-        if (ledger_.sees_nodes()) {
-            tally.also_deleted += fate == state::SendFate::kDeleted ? 1 : 0;
-            return;
-        }
         const auto locations = ledger_.record_index().locations_of(ref);
         if (fate == state::SendFate::kDeleted) missing[locations.back().partition].push_back(ref);
         if (is_gone_unseen(ref, ledger_)) missing[send.partition].push_back(ref);

@@ -110,6 +110,12 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
                 self.assertIn("before it is due", property_of(verdict, SURVIVES)["reason"])
                 self.assertGreater(verdict["account"]["lost"], 10)
 
+    def test_an_early_deletion_with_acks_0_is_a_loss_with_the_events_of_nodes_too(self):
+        scenario = Path(__file__).resolve().parents[2] / "harms/scenarios/early-deletion.toml"
+        account = self.verdict(1, scenario, "--max-rerun-events=0", "--bug=retention_before_due",
+                               "--set=producer.0.config.acks=0")["account"]
+        self.assertEqual((account["lost"], account.get("deleted", 0)), (30, 0))
+
     def failover(self, code: int, *options, **parts) -> dict:
         """Returns the verdict on a run that loses records in an election, and deletes others."""
         path = self.folder / "failover.toml"

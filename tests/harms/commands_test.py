@@ -145,7 +145,8 @@ class Commands:
         self.assert_text("".join(self.failures_in("pytest.xml").values()))
 
     def test_googletest(self):
-        for macro in "Scenario", "EveryStep":
+        # With a third fault, the two brokers of the twin really lose records.
+        for macro in ["Scenario"] + ["EveryStep"] * self.is_harmed:
             self.call(GTEST_PROGRAM, f"--gtest_filter={macro}.*", "--gtest_output=xml:gtest.xml",
                       SCENARIO="scenario.toml")
             self.assertEqual(LOSS.sign.guarantee in "".join(self.failures_in("gtest.xml").values()),

@@ -111,7 +111,7 @@ alter_brokers = { config = { "log.retention.ms" = 1000 } } }]"""
                 self.assertGreater(verdict["account"]["lost"], 10)
 
     def test_an_early_deletion_with_acks_0_is_a_loss_with_the_events_of_nodes_too(self):
-        scenario = Path(__file__).resolve().parents[2] / "harms/scenarios/early-deletion.toml"
+        scenario = HERE.parents[1] / "harms/scenarios/early-deletion.toml"
         account = self.verdict(1, scenario, "--max-rerun-events=0", "--bug=retention_before_due",
                                "--set=producer.0.config.acks=0")["account"]
         self.assertEqual((account["lost"], account.get("deleted", 0)), (30, 0))

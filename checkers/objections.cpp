@@ -41,7 +41,7 @@ std::vector<Property> guarantees_against(const ImpactTotal& impact) {
     if (impact.impact == Impact::kStuck) return {kClusterRecovers};
     if (impact.impact == Impact::kLost) return {kAckedSurvives, kAtLeastOnce, kExactlyOnce};
     if (impact.impact == Impact::kSkipped && !(impact.group + impact.property).empty())
-        return {kAtLeastOnce, kExactlyOnce};
+        return {kAtLeastOnce, kExactlyOnce, kShareFinishes, kAppAtLeastOnce};
     return {};
 }
 

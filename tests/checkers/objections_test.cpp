@@ -94,6 +94,15 @@ TEST_F(Objections, leave_out_only_the_effects_of_an_expected_violation) {
     EXPECT_EQ(failing(), EffectNames({"skipped", "stuck"}));
 }
 
+TEST_F(Objections, leave_out_the_skips_of_a_share_group_that_is_expected_not_to_finish) {
+    harm(Impact::kSkipped).group = "queue";
+    verdict_.properties.push_back(
+        {.name = "share.finishes", .reason = "", .status = Status::kViolated});
+    EXPECT_EQ(failing(), EffectNames({"skipped"}));
+    expect_violated("share.finishes");
+    EXPECT_EQ(failing(), EffectNames());
+}
+
 TEST_F(Objections, include_an_expected_loss_if_the_run_is_strict) {
     harm(Impact::kLost, kSurvives);
     expect_violated(kSurvives);

@@ -104,6 +104,7 @@ std::vector<ImpactTotal> skips_of_other_groups(const Verdict& verdict) {
         total.records = each.records;
         total.sentence = each.text;
     }
+    for (auto& [group, total] : by_group) total.group = group;
     return sim::collect<ImpactTotal>(by_group, [](const auto& each) { return each.second; });
 }
 

@@ -50,6 +50,7 @@ bool Migration::stop_controllers() {
         if (node.is_broker() || removed_.contains(node.name()) ||
             !cluster_.process(node.name()).alive())
             continue;
+        stopped_.insert(node.name());
         nodes_.node(node.name()).terminate();
         are_gone = false;
     }

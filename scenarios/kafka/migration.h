@@ -24,6 +24,8 @@ public:
     /// Waits while the node must not have a JVM. For a controller after a rollback, that is
     /// forever.
     void hold_back(sim::Fiber& fiber, const std::string& node);
+    /// Returns true if a rollback has asked this controller to stop.
+    bool has_stopped(const std::string& node) const { return stopped_.contains(node); }
     /// See KafkaOperations::migrate().
     KafkaOperations::NextRestarts step_towards(Stage goal);
 
@@ -41,6 +43,7 @@ private:
     bool is_abandoned_ = false;    // True after a rollback has started to remove the controllers.
     bool is_handed_back_ = false;  // True after the brokers have elected a controller again.
     std::set<std::string> removed_;
+    std::set<std::string> stopped_;
 };
 
 }  // namespace assize::scenarios::real

@@ -190,6 +190,7 @@ void RealCluster::add_host(const std::string& name, const auto& node) {
 void RealCluster::emit_logged(const std::string& node) {
     // Incarnation::emit() would drop the last lines of a process that a fault has just killed.
     const sim::Emitter emitter{process(node).id(), process(node).incarnation_id()};
+    if (migration_.has_stopped(node)) errors_.on_shutdown(node);
     const auto on_line = [&](std::string_view line) {
         if (logged_.contains(node)) logged_.at(node).take(line, simulation_.now(), emitter);
         errors_.on_line(node, line);
@@ -326,7 +327,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     // Without this event, the exit would look like an orderly shutdown.
     if (LoggedEvents* logged = sim::lookup(logged_, node.name); logged && status && *status != 0)
         fiber.incarnation().emit(logged->failure_of_exit(*status), {.changed = sim::Changed::kYes});
-    if (status) errors_.on_exit(node.name, *status, sim::EventId(simulation_.trace().size()));
+    if (status && !migration_.has_stopped(node.name))
+        errors_.on_exit(node.name, *status, sim::EventId(simulation_.trace().size()));
     migration_.hold_back(fiber, node.name);
     ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
                                          : fmt::format("could not be started ({})", status.error());

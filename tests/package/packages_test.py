@@ -103,7 +103,7 @@ class Action(unittest.TestCase):
             self.environment[name] = self.folder / name
         # This replaces GitHub's client, for a repository with one release.
         (self.folder / "gh").write_text(
-            f'#!/bin/sh\n[ "$3 $5" = "v1.1.0 owner/assize" ] && cp "{WHEEL}" "$9" &&\n'
+            f'#!/bin/sh\n[ "$3 $5" = "v2.0.0 owner/assize" ] && cp "{WHEEL}" "$9" &&\n'
             'cd "$9" && sha256sum *.whl >SHA256SUMS\n')
         (self.folder / "gh").chmod(0o755)
 
@@ -123,7 +123,7 @@ class Action(unittest.TestCase):
         return code
 
     def test_it_hunts_with_the_wheel_of_its_release(self):
-        self.assertEqual(self.install(tag="v1.1.0").returncode, 0)
+        self.assertEqual(self.install(tag="v2.0.0").returncode, 0)
         shutil.copy(next(ROOT.glob("scenarios/library/*/leader_crash.toml")), self.folder)
         self.assertEqual(self.exit_code_of("hunt", "*.toml --seed 1\n--runs 2"), 0)
         self.assertIn("# PASSED", (self.folder / "GITHUB_STEP_SUMMARY").read_text())

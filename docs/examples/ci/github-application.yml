@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/assize@v1.1.0
+      - uses: OWNER/assize@v2.0.0
       # Replace this step, and the command after "--" below, with those for your application.
       - name: Install what the application needs
         run: sudo apt-get update && sudo apt-get install --yes python3-confluent-kafka

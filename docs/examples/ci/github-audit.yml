@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/assize@v1.1.0
+      - uses: OWNER/assize@v2.0.0
         with:
           command: audit
           # With --runs and without --budget, the result is the same on every machine.

@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/assize@v1.1.0
+      - uses: OWNER/assize@v2.0.0
       - name: Run each scenario
         run: |
           status=0
@@ -48,7 +48,7 @@ jobs:
         part: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/assize@v1.1.0
+      - uses: OWNER/assize@v2.0.0
       - run: >
           assize hunt kafka/scenarios/*.toml --seed ${{ github.run_id }} --budget 1h
           --shard ${{ matrix.part }}/4 --corpus kafka/corpus --new-to out/hunt/corpus --out out/hunt
@@ -66,7 +66,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
-      - uses: OWNER/assize@v1.1.0
+      - uses: OWNER/assize@v2.0.0
       - uses: actions/download-artifact@v4
         with:
           path: parts

@@ -152,8 +152,7 @@ class Recount:
         if any(each["status"] == "violated" and each["promised"] and not each["caveats"]
                for each in verdict["properties"]):
             found.append(f"a guarantee is violated without a known cause: {headline}")
-        if (self.acknowledged.keys() - self.log or account["skipped"]) and (
-                verdict["result"] != "violated"):
+        if (account["lost"] or account["skipped"]) and verdict["result"] != "violated":
             found.append(f"records are lost or skipped, but the run does not fail: {headline}")
 
         labels = labels_of(headline)

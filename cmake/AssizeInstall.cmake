@@ -14,10 +14,10 @@ configure_package_config_file(
   INSTALL_DESTINATION "${assize_package_dir}"
   PATH_VARS CMAKE_INSTALL_BINDIR)
 
-# The C++ interface can change in a minor version (CHANGELOG.md).
+# A project that asks for an earlier release must still find this one.
 write_basic_package_version_file(
   "${PROJECT_BINARY_DIR}/assizeConfigVersion.cmake"
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY AnyNewerVersion)
 
 install(
   FILES "${PROJECT_BINARY_DIR}/assizeConfig.cmake"

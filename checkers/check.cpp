@@ -124,7 +124,9 @@ bool has_tried_to_send(const RunImpact& impact) {
 }
 
 void require_declaration(Verdict& verdict) {
-    if (verdict.is_app_unchecked && !verdict.policy.allowed.contains(kNothingToCheck))
+    const CaveatPolicy::Ids& allowed = verdict.policy.allowed;
+    if (verdict.is_app_unchecked && !allowed.contains(kNothingToCheck) &&
+        !allowed.contains(kNothingDeclared))
         verdict.unknowns.emplace_back(
             "[app] has no delivery, result or check, so the results of the application were not "
             "checked. --allow unchecked accepts this");
@@ -316,28 +318,17 @@ bool CheckerSet::is_pending() const {
                                [&](const auto& checker) { return checker->is_pending(run_); });
 }
 
-/// Searches for known causes, but only for the anomalies that violate a promised guarantee. Most
-/// runs have no such anomaly, so they skip the search.
-void CheckerSet::observe_causes(const std::vector<Findings>& all) {
+/// Searches for the known causes of violations. Most runs violate no promised guarantee, so they
+/// skip the search.
+void CheckerSet::observe_causes(const std::vector<Findings>& all, Violations which) {
     Anomalies wanted;
     for (const Findings& findings : all) {
         findings.for_each_violation([&](const Violation& each) {
             if (!wanted.contains(each.anomaly) &&
-                contract_.of(findings.property, each).is_guaranteed())
+                (which == Violations::kAll ||
+                 contract_.of(findings.property, each).is_guaranteed()))
                 wanted = wanted | Anomalies{each.anomaly};
         });
-    }
-    attribution_.observe(wanted);
-}
-
-/// An allowed cause also allows those of its effects against which Kafka promises nothing, so the
-/// search has to include them.
-void CheckerSet::observe_allowed_causes(const CaveatPolicy& policy) {
-    if (std::ranges::none_of(policy.allowed, find_caveat)) return;
-    Anomalies wanted;
-    for (const Findings& findings : findings_) {
-        findings.for_each_violation(
-            [&](const Violation& each) { wanted = wanted | Anomalies{each.anomaly}; });
     }
     attribution_.observe(wanted);
 }
@@ -392,7 +383,9 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     }
     if (!outside.findings.empty()) observe_causes(outside.findings);
     const CaveatPolicy policy = policy_of(required);
-    observe_allowed_causes(policy);
+    // An allowed cause also allows those of its effects against which Kafka promises nothing.
+    if (std::ranges::any_of(policy.allowed, find_caveat))
+        observe_causes(findings_, Violations::kAll);
     const Decision decision(contract_, attribution_, policy);
     std::vector<PropertyVerdict> properties = decide(findings_, decision);
     for (Findings& each : outside.findings)

@@ -93,8 +93,9 @@ private:
     void add(std::unique_ptr<Checker> checker);
     void on_violation(Property property, const Violation& violation);
     void on_healing_ended(const EventOf<model::HealingEnded>& event);
-    void observe_causes(const std::vector<Findings>& all);
-    void observe_allowed_causes(const CaveatPolicy& policy);
+    enum class Violations : std::uint8_t { kOfPromises, kAll };
+    void observe_causes(const std::vector<Findings>& all,
+                        Violations which = Violations::kOfPromises);
     std::vector<PropertyVerdict> decide(const std::vector<Findings>& all,
                                         const Decision& decision) const;
     IsIncidentGuaranteed is_incident_guaranteed(const Decision& decision) const;

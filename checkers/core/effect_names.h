@@ -34,5 +34,8 @@ inline constexpr auto kStrictEffects = std::span(kEffectNames).first<7>();
 /// If this name is allowed, a run can pass although it has nothing to check: its application
 /// declares no results, it has no record, or its faults met no record.
 inline constexpr std::string_view kNothingToCheck = "unchecked";
+/// Allowing this name accepts only the first of these cases. A hunt with a COMMAND, but without
+/// [app], puts it into its plans.
+inline constexpr std::string_view kNothingDeclared = "undeclared";
 
 }  // namespace assize::checkers

@@ -131,7 +131,7 @@ void check_finishing(const std::string& name, const Outcomes& outcomes, Cases& c
 }
 
 void add_to_account(state::SendRef send, const Outcomes& outcomes, const RunState& run,
-                    ReaderAccount& account) {
+                    const MissingRecords& without_offsets, ReaderAccount& account) {
     const auto position_of = [&](const state::RecordLocation& copy) {
         return Position(run.ledger().partition_name(copy.partition), copy.offset);
     };
@@ -140,7 +140,7 @@ void add_to_account(state::SendRef send, const Outcomes& outcomes, const RunStat
     bool is_aborted = false;
     const state::WrittenBatches::Deletion* deletion = nullptr;
     const RecordClass unprocessed =
-        class_by_copies(send, run, [&](const state::RecordLocation& copy) {
+        class_by_copies(send, run, without_offsets, [&](const state::RecordLocation& copy) {
             const Position position = position_of(copy);
             if (copy.deleted)
                 deletion = run.ledger().logs().at(copy.partition).deletion_of(copy.offset);
@@ -199,6 +199,7 @@ std::vector<Findings> check(const ShareGroupHistory& history) {
 
 std::vector<ReaderAccount> accounts_of(const ShareGroupHistory& history, const RunState& run) {
     const state::Ledger& ledger = run.ledger();
+    const MissingRecords without_offsets = judge_without_offsets(run);
     std::vector<ReaderAccount> all;
     for (const auto& [name, group] : history.groups) {
         const Outcomes outcomes(group, history);
@@ -207,7 +208,7 @@ std::vector<ReaderAccount> accounts_of(const ShareGroupHistory& history, const R
             ledger.sends().for_each([&](state::SendRef ref) {
                 const state::Send send = ledger.sends().at(ref);
                 if (send.ok() && send.invoked_at_all() && ledger.word(send.topic) == topic)
-                    add_to_account(ref, outcomes, run, all.back());
+                    add_to_account(ref, outcomes, run, without_offsets, all.back());
             });
         }
     }

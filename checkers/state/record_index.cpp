@@ -72,6 +72,7 @@ RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Writte
         settle_offsets(partition);
     }
     settle_locations(last_of_keys);
+    if (read) settle_overwritten();
 }
 
 void RecordIndex::number_sends() {
@@ -224,12 +225,39 @@ void RecordIndex::enter_reported() {
     sends_.for_each([&](SendRef ref) {
         const Send send = sends_.at(ref);
         if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) return;
-        if (OffsetRow row = offsets_[send.partition].get(send.offset); !row.send.known()) {
+        OffsetRow row = offsets_[send.partition].get(send.offset);
+        const bool is_newer = row.fate != OffsetFate::kRead && send.ended > row.seen &&
+                              shares_offset(ref, row.send) &&
+                              send.ended > sends_.at(row.send).ended;
+        if (!row.send.known() || is_newer) {
             row.send = ref;
             offsets_[send.partition].set(send.offset, row);
         }
         update_location(ref, send.partition, send.offset,
                         [](RecordLocation& at) { at.reported = true; });
+    });
+}
+
+/// Returns true if only clients are seen, and a broker has acknowledged both sends for one offset.
+bool RecordIndex::shares_offset(SendRef one, SendRef other) const {
+    if (sees_nodes_ || !other.known() || one == other) return false;
+    const Send first = sends_.at(one);
+    const Send second = sends_.at(other);
+    return second.ok() && first.partition == second.partition && first.offset == second.offset &&
+           !logs_.at(first.partition).topic_deletion();
+}
+
+/// A deletion removes only the record that the log has at an offset. Any other record that was
+/// acknowledged for this offset had been lost before.
+void RecordIndex::settle_overwritten() {
+    sends_.for_each([&](SendRef ref) {
+        const Send send = sends_.at(ref);
+        if (!send.ok() || send.offset == kNoOffset || send.partition == kNoNumber) return;
+        const SendRef successor = offsets_[send.partition].get(send.offset).send;
+        if (!shares_offset(ref, successor)) return;
+        overwritten_.emplace(ref, std::max(send.ended, sends_.at(successor).ended));
+        update_location(ref, send.partition, send.offset,
+                        [](RecordLocation& at) { at.deleted = false; });
     });
 }
 

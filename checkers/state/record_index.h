@@ -183,6 +183,9 @@ public:
         std::int64_t end;
     };
     const std::vector<Hole>& holes() const { return holes_; }
+    /// Returns the sends whose offset was also acknowledged for another record, which the log has
+    /// kept, each with the later acknowledgement. Empty if the run has events from brokers.
+    const std::map<SendRef, sim::EventId>& overwritten() const { return overwritten_; }
 
 private:
     std::size_t index_of(SendRef send) const {
@@ -202,6 +205,8 @@ private:
     void enter_written(std::uint32_t number);
     void enter_written(std::uint32_t number, std::int64_t offset, SendRef send);
     void enter_reported();
+    bool shares_offset(SendRef one, SendRef other) const;
+    void settle_overwritten();
     void enter_seen_fates(const CommittedRead& read);
     /// The offset of the last committed record of each key in a partition.
     using LastOfKey = std::map<std::uint32_t, std::int64_t>;
@@ -232,6 +237,7 @@ private:
     std::vector<bool> itemises_;
     std::vector<Disagreement> disagreements_;
     std::int64_t disagreement_count_ = 0;
+    std::map<SendRef, sim::EventId> overwritten_;
     std::vector<Hole> holes_;
 };
 

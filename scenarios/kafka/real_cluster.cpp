@@ -206,7 +206,7 @@ std::vector<std::string> RealCluster::check_files(checkers::CheckerSet& checked,
     // In virtual time, the JVMs stand still while the simulation does not run.
     for (const auto& each : hosts_) nodes_.node(each.first).kill();
     for (const auto& each : hosts_) nodes_.node(each.first).stop();
-    // The clocks of the nodes went on while that of the run stood still.
+    // The nodes' clocks kept running while the run's clock was stopped.
     if (!supervisor_) checked.setup().date_shift += loop_.left_out() + sim::Duration::seconds(1);
     const auto is_understood = [](const auto& each) { return each.second.knows_replicas(); };
     if (!plan_.topics.empty() && std::ranges::none_of(logged_, is_understood))

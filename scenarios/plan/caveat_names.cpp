@@ -9,6 +9,9 @@
 
 namespace assize::scenarios {
 
+constexpr std::array kOnlyAllowed{checkers::kNothingToCheck, checkers::kNothingDeclared,
+                                  kKnownCauses};
+
 std::optional<std::string> check_caveat_id(std::string_view id) {
     if (checkers::find_caveat(id)) return std::nullopt;
     const auto ids = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
@@ -17,15 +20,13 @@ std::optional<std::string> check_caveat_id(std::string_view id) {
 }
 
 std::optional<std::string> check_allowed_name(std::string_view name) {
-    const bool is_special = name == checkers::kNothingToCheck || name == kKnownCauses;
-    return is_special ? std::nullopt : check_denied_name(name);
+    return sim::contains(kOnlyAllowed, name) ? std::nullopt : check_denied_name(name);
 }
 
 std::optional<std::string> check_denied_name(std::string_view name) {
     if (checkers::find_caveat(name) || sim::contains(checkers::kEffectNames, name))
         return std::nullopt;
-    if (name == checkers::kNothingToCheck || name == kKnownCauses)
-        return fmt::format("'{}' can only be allowed", name);
+    if (sim::contains(kOnlyAllowed, name)) return fmt::format("'{}' can only be allowed", name);
     auto known = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
     known.insert(known.end(), checkers::kEffectNames.begin(), checkers::kEffectNames.end());
     known.emplace_back(checkers::kNothingToCheck);

@@ -19,7 +19,7 @@ std::optional<std::string> check_allowed_name(std::string_view name);
 /// Returns an error message with a suggestion if the name is neither an effect nor a caveat.
 std::optional<std::string> check_denied_name(std::string_view name);
 
-/// Returns the policy of a plan together with that of the command line, which takes precedence.
+/// Combines the plan's policy with the command line's policy. The command line takes precedence.
 checkers::CaveatPolicy combined_policy(const checkers::CaveatPolicy& of_plan,
                                        const checkers::CaveatPolicy& given, bool strict);
 

@@ -46,7 +46,7 @@ class Tools(SecureTest):
         self.assertIn("SCRAM-SHA-256=iterations=4096", described.stdout)
         self.assertIn("producer_byte_rate=1000000", described.stdout)
 
-        bob = self.changed(server.user("alice"), {"alice": "bob", PASSWORD: password})
+        bob = self.changed(server.user("alice"), {'"alice"': '"bob"', PASSWORD: password})
         grant = ("--add", "--allow-principal", "User:bob", "--producer", "--consumer",
                  "--topic", "orders", "--group", "billing")
         self.assertIn("ClusterAuthorizationException",

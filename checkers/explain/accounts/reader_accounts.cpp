@@ -196,6 +196,9 @@ std::vector<ReaderAccount> reader_accounts(const OutageEvidence& evidence,
                                            const GroupDelivery& groups,
                                            const std::vector<RealGroup>& real_groups) {
     const RunState& run = evidence.run;
+    // With the events of nodes, the index has the fate of each record.
+    const MissingRecords without_offsets =
+        run.ledger().sees_nodes() ? MissingRecords() : judge_without_offsets(run);
     std::vector<ReaderAccount> all;
     for (ReaderHistory& reader : reader_histories(run, evidence.times)) {
         const RealGroup* real = sim::find_by(real_groups, reader.name, &RealGroup::group);
@@ -205,7 +208,7 @@ std::vector<ReaderAccount> reader_accounts(const OutageEvidence& evidence,
                     path->next = std::max(path->next, offset);
             }
         }
-        const UnprocessedRecords unprocessed(reader, run, groups.parts(run));
+        const UnprocessedRecords unprocessed(reader, run, groups.parts(run), without_offsets);
         const ConsumerSetup* consumer = run.setup().consumer(reader.name);
         const bool starts_over = consumer && !consumer->membership && consumer->from_earliest &&
                                  !reader.is_real &&

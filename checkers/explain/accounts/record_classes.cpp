@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "checkers/properties/delivery/deleted_records.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/unchecked_records.h"
 
@@ -20,7 +19,7 @@ constexpr RecordClass kPrecedenceOfCopies[] = {RecordClass::kPending,     Record
 }  // namespace
 
 RecordClass class_by_copies(
-    state::SendRef send, const RunState& run,
+    state::SendRef send, const RunState& run, const MissingRecords& without_offsets,
     const std::function<RecordClass(const state::RecordLocation&)>& class_of_copy) {
     const state::RecordIndex& index = run.ledger().record_index();
     if (index.is_lost(send)) {
@@ -28,6 +27,8 @@ RecordClass class_by_copies(
             may_survive_unread(send, run) || may_have_unseen_tombstone(send, run);
         return may_exist ? RecordClass::kUnchecked : RecordClass::kLost;
     }
+    if (without_offsets.lost.contains(send)) return RecordClass::kLost;
+    if (without_offsets.unchecked.contains(send)) return RecordClass::kUnchecked;
     if (is_gone_unseen(send, run.ledger())) return RecordClass::kDeleted;
     const RecordClass* found = std::end(kPrecedenceOfCopies);
     index.for_each_location(send, [&](const state::RecordLocation& copy) {
@@ -38,15 +39,17 @@ RecordClass class_by_copies(
 }
 
 UnprocessedRecords::UnprocessedRecords(const ReaderHistory& reader, const RunState& run,
-                                       const std::vector<GroupDelivery::Part>& parts)
-    : reader_(reader), run_(run) {
+                                       const std::vector<GroupDelivery::Part>& parts,
+                                       const MissingRecords& without_offsets)
+    : reader_(reader), run_(run), without_offsets_(without_offsets) {
     for (const GroupDelivery::Part& part : parts) {
         if (!reader.only_receives() && part.group == reader.name) skips_[part.number] = &part.skips;
     }
 }
 
 RecordClass UnprocessedRecords::class_of(state::SendRef send) const {
-    return class_by_copies(send, run_, [&](const auto& copy) { return class_of_copy(send, copy); });
+    return class_by_copies(send, run_, without_offsets_,
+                           [&](const auto& copy) { return class_of_copy(send, copy); });
 }
 
 const state::WrittenBatches::Deletion* UnprocessedRecords::harmful_deletion(

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/explain/accounts/reader_history.h"
+#include "checkers/properties/delivery/deleted_records.h"
 #include "checkers/properties/group/delivery.h"
 
 namespace assize::checkers {
@@ -13,7 +14,7 @@ namespace assize::checkers {
 /// Returns the class of an unprocessed record. Unless the record is lost, `class_of_copy` is called
 /// for each copy that is in the log or was deleted.
 RecordClass class_by_copies(
-    state::SendRef send, const RunState& run,
+    state::SendRef send, const RunState& run, const MissingRecords& without_offsets,
     const std::function<RecordClass(const state::RecordLocation&)>& class_of_copy);
 
 /// Finds the classes of the acknowledged records that one reader has not processed. A record is
@@ -23,7 +24,8 @@ class UnprocessedRecords {
 public:
     /// Requires: The run must have ended, and the arguments must outlive this object.
     UnprocessedRecords(const ReaderHistory& reader, const RunState& run,
-                       const std::vector<GroupDelivery::Part>& parts);
+                       const std::vector<GroupDelivery::Part>& parts,
+                       const MissingRecords& without_offsets);
 
     RecordClass class_of(state::SendRef send) const;
     /// Returns the deletion that took a record of the class kDeleted from the reader. Returns null
@@ -37,6 +39,7 @@ private:
 
     const ReaderHistory& reader_;
     const RunState& run_;
+    const MissingRecords& without_offsets_;
     /// For a group or a pipeline, the results of the analysis of its commits, by partition.
     std::map<std::uint32_t, const Skips*> skips_;
 };

@@ -19,6 +19,8 @@ namespace assize::checkers {
 
 namespace {
 
+constexpr const char* kUnknownIfDue = "clients cannot tell whether their deletion was due";
+
 /// Returns a placeholder for an unknown append. `broker` is the broker that responded to the
 /// producer, or -1.
 PartitionEvents::Append unknown_append(std::int32_t broker) {
@@ -275,13 +277,14 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     }
     const auto found = partition.read.find(acked.offset);
     if (found && found->value == acked.value) return count_in(tally.survived);
+    if (auto lost = found ? std::nullopt : overwritten(acked)) return lost;
     if (!found && is_compacted_away(acked)) {
         auto too_early = run.deletions().of_compacted(batch);
         if (!too_early) return count_in(tally.deleted);
         if (!early) early = std::move(too_early);
     }
     if (!found && early && !early->is_certain) {
-        tally.why_unknown = "clients cannot tell whether their deletion was due";
+        tally.why_unknown = kUnknownIfDue;
         return count_as_unknown();
     }
     if (!found && acked.ref.known() && may_have_unseen_tombstone(acked.ref, run))
@@ -290,8 +293,14 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     return Lost{acked, &*partition.final_read, std::nullopt, state::kNoEvent, std::move(early)};
 }
 
+std::optional<AckedSurvives::Lost> AckedSurvives::overwritten(const Acked& acked) const {
+    const sim::EventId* seen = sim::lookup(ledger_.record_index().overwritten(), acked.ref);
+    return seen ? std::optional(Lost{acked, nullptr, std::nullopt, *seen}) : std::nullopt;
+}
+
 std::optional<AckedSurvives::Lost> AckedSurvives::lost_earlier(const Acked& acked) const {
     if (!acked.ref.known()) return std::nullopt;
+    if (auto lost = overwritten(acked)) return lost;
     const state::WrittenBatches& logs = ledger_.logs();
     const Leadership* election = nullptr;
     for (const state::RecordLocation& location : ledger_.record_index().locations_of(acked.ref)) {
@@ -339,8 +348,12 @@ Findings AckedSurvives::finish(const RunState& run) {
             findings.violations.push_back(std::move(each));
         }
     }
-    const std::int64_t with_offset = std::ssize(findings.violations);
-    if (without_offset_ > 0) judge_without_offsets(run, findings, found);
+    MissingRecords judged = without_offset_ > 0 ? judge_without_offsets(run) : MissingRecords();
+    std::ranges::move(judged.violations, std::back_inserter(findings.violations));
+    found.also_deleted += judged.deleted;
+    found.too_early += judged.too_early;
+    found.unknown += std::ssize(judged.unchecked);
+    if (!judged.unchecked.empty()) found.why_unknown = kUnknownIfDue;
     findings.was_tested = found.acknowledged > 0;
     findings.reports_doubts_first = found.unknown > 0 && found.has_unknown_with_all;
     findings.exposure = {{"acknowledged", found.acknowledged},
@@ -351,8 +364,7 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"without_offset", without_offset_}};
     if (found.moved > 0) findings.exposure["at_another_offset"] = found.moved;
     if (found.too_early > 0) findings.exposure["deleted_too_early"] = found.too_early;
-    if (const std::int64_t more = std::ssize(findings.violations) - with_offset; more > 0)
-        findings.exposure["lost_without_offset"] = more;
+    if (!judged.lost.empty()) findings.exposure["lost_without_offset"] = std::ssize(judged.lost);
     if (found.also_deleted > 0) findings.exposure["also_deleted"] = found.also_deleted;
     if (found.unknown <= 0) return findings;
     std::string why = found.why_unknown.empty() ? kUnseenTombstone : found.why_unknown;
@@ -436,9 +448,9 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                         where, lost.early->why);
     }
     if (!lost.read) {
-        verdict.observed =
-            lost.early ? "its topic was deleted"
-                       : "a broker without it became the leader, before its offset was deleted";
+        verdict.observed = "a broker without it became the leader, before its offset was deleted";
+        if (lost.early) verdict.observed = "its topic was deleted";
+        if (overwritten(acked)) verdict.observed = "its offset was acknowledged for another record";
         verdict.witness = {{acked.event, std::string(kTheGuarantee), StepKind::kPromise},
                            {lost.election, "violated here"}};
         keep_few(verdict.witness);

@@ -147,7 +147,8 @@ private:
     /// Checks whether a deleted record had already been lost in an election before the deletion.
     /// The final read cannot detect such a loss. Returns the loss, if any.
     std::optional<Lost> lost_earlier(const Acked& acked) const;
-    void judge_without_offsets(const RunState& run, Findings& findings, Tally& tally) const;
+    /// Returns the loss if the offset of the record was acknowledged for another record, too.
+    std::optional<Lost> overwritten(const Acked& acked) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
     Findings so_far(const RunState& run) const;

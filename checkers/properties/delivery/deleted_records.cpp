@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checkers/core/witness.h"
-#include "checkers/properties/delivery/acked_survives.h"
+#include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/unchecked_records.h"
@@ -24,8 +24,9 @@ constexpr const char* kOnlyDueDeletions = "no setting lets Kafka delete a record
 /// has ended.
 class RecordsWithoutOffsets {
 public:
-    RecordsWithoutOffsets(std::uint32_t partition, const RunState& run)
-        : run_(run),
+    RecordsWithoutOffsets(std::uint32_t partition, const RunState& run, MissingRecords& found)
+        : found_(found),
+          run_(run),
           ledger_(run.ledger()),
           partition_(partition),
           name_(ledger_.partition_name(partition)),
@@ -65,14 +66,10 @@ public:
             }
             next_ += 1;
             add_early(ref, early);
-            if (!early.is_by_clock) violations.back().guarantee = guaranteed(kOnlyDueDeletions);
+            if (!early.is_by_clock)
+                found_.violations.back().guarantee = guaranteed(kOnlyDueDeletions);
         }
     }
-
-    std::vector<Violation> violations;
-    std::int64_t deleted = 0;
-    std::int64_t too_early = 0;
-    std::int64_t unknown = 0;
 
 private:
     struct Key {
@@ -86,14 +83,14 @@ private:
         const auto early =
             run_.deletions().of_record(partition_, last.offset, ledger_.sends().batch_of(ref));
         if (!early || is_replaced(ref)) {
-            deleted += 1;
+            found_.deleted += 1;
         } else if (!early->is_certain || may_be_replaced(ref)) {
             // The events of the nodes settle what clients cannot know.
-            (ledger_.sees_nodes() ? deleted : unknown) += 1;
+            add_deleted_if(ledger_.sees_nodes(), ref);
         } else {
             add_early(ref, *early);
-            violations.back().scope = scope_of(ledger_, ref, last);
-            violations.back().guarantee = guarantee_against(*early, ref, run_);
+            found_.violations.back().scope = scope_of(ledger_, ref, last);
+            found_.violations.back().guarantee = guarantee_against(*early, ref, run_);
         }
     }
 
@@ -103,12 +100,12 @@ private:
         if (ledger_.logs().at(partition_).topic_deletion()) {
             const auto unasked = run_.deletions().of_topic(topic_of(name_));
             if (unasked) add_early(ref, *unasked);
-            deleted += unasked ? 0 : 1;
+            found_.deleted += unasked ? 0 : 1;
         } else if (!read || may_survive_unread(ref, run_)) {
-            unknown += 1;
+            found_.unchecked.insert(ref);
         } else if (holes_ > 0 && (is_replaced(ref) || may_be_replaced(ref))) {
             holes_ -= 1;
-            (is_replaced(ref) ? deleted : unknown) += 1;
+            add_deleted_if(is_replaced(ref), ref);
         } else if (find_free_offset()) {
             judge_at_free_offset(ref);
         } else {
@@ -124,12 +121,17 @@ private:
             return;
         }
         next_ += 1;
-        (early ? unknown : deleted) += 1;
+        add_deleted_if(!early, ref);
+    }
+
+    void add_deleted_if(bool was_due, state::SendRef ref) {
+        found_.deleted += was_due ? 1 : 0;
+        if (!was_due) found_.unchecked.insert(ref);
     }
 
     void add_missing(state::SendRef ref, const std::string& why, sim::EventId seen) {
         if (may_be_above_high_watermark() && !find_free_offset()) {
-            unknown += 1;
+            found_.unchecked.insert(ref);
         } else {
             add_loss(ref, "is missing, and " + why, seen);
         }
@@ -166,7 +168,7 @@ private:
     }
 
     void add_early(state::SendRef ref, const EarlyDeletion& early) {
-        too_early += 1;
+        found_.too_early += 1;
         add_loss(ref, "was deleted, although " + early.why,
                  early.seen == state::kNoEvent ? run_.last_event() : early.seen);
     }
@@ -176,19 +178,22 @@ private:
         const std::string producer = producer_of(ledger_, ref);
         Scope scope{.partition = name_};
         scope.client = producer;
-        violations.push_back({.anomaly = Anomaly::kLostWrite,
-                              .scope = scope,
-                              .at = seen,
-                              .describe =
-                                  [summary, seen](PropertyVerdict& verdict) {
-                                      verdict.summary = verdict.observed = summary;
-                                      verdict.expected = "the record, until its deletion is due";
-                                      verdict.witness = {{seen, "violated here"}};
-                                  },
-                              .producer = producer,
-                              .acks = ledger_.sends().at(ref).acks});
+        found_.lost.insert(ref);
+        found_.violations.push_back({.anomaly = Anomaly::kLostWrite,
+                                     .scope = scope,
+                                     .at = seen,
+                                     .describe =
+                                         [summary, seen](PropertyVerdict& verdict) {
+                                             verdict.summary = verdict.observed = summary;
+                                             verdict.expected =
+                                                 "the record, until its deletion is due";
+                                             verdict.witness = {{seen, "violated here"}};
+                                         },
+                                     .producer = producer,
+                                     .acks = ledger_.sends().at(ref).acks});
     }
 
+    MissingRecords& found_;
     const RunState& run_;
     const state::Ledger& ledger_;
     const std::uint32_t partition_;
@@ -240,31 +245,25 @@ bool is_gone_unseen(state::SendRef record, const state::Ledger& ledger) {
            ledger.record_index().row_of(record).fate == state::SendFate::kOpen;
 }
 
-/// Judges the deletions of records whose producer got no offset, as with acks=0.
-void AckedSurvives::judge_without_offsets(const RunState& run, Findings& findings,
-                                          Tally& tally) const {
-    const state::Sends& sends = ledger_.sends();
+MissingRecords judge_without_offsets(const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const state::Sends& sends = ledger.sends();
     std::map<std::uint32_t, std::vector<state::SendRef>> missing;  // By partition.
     sends.for_each([&](state::SendRef ref) {
         const state::Send send = sends.at(ref);
         if (!send.ok() || send.offset != state::kNoOffset) return;
-        const state::SendFate fate = ledger_.record_index().row_of(ref).fate;
-        const auto locations = ledger_.record_index().locations_of(ref);
+        const state::SendFate fate = ledger.record_index().row_of(ref).fate;
+        const auto locations = ledger.record_index().locations_of(ref);
         if (fate == state::SendFate::kDeleted) missing[locations.back().partition].push_back(ref);
-        if (is_gone_unseen(ref, ledger_)) missing[send.partition].push_back(ref);
+        if (is_gone_unseen(ref, ledger)) missing[send.partition].push_back(ref);
     });
+    MissingRecords found;
     for (auto& [partition, records] : missing) {
         std::ranges::sort(records, {},
                           [&](auto ref) { return std::pair(sends.at(ref).batch, ref); });
-        RecordsWithoutOffsets judged(partition, run);
-        judged.judge(records);
-        std::ranges::move(judged.violations, std::back_inserter(findings.violations));
-        tally.also_deleted += judged.deleted;
-        tally.too_early += judged.too_early;
-        tally.unknown += judged.unknown;
-        if (judged.unknown > 0)
-            tally.why_unknown = "clients cannot tell whether their deletion was due";
+        RecordsWithoutOffsets(partition, run, found).judge(records);
     }
+    return found;
 }
 
 }  // namespace assize::checkers

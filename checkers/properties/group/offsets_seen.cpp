@@ -92,18 +92,23 @@ private:
         const sim::Duration retention = run_.setup().cluster.offsets_retention;
         if (until - commit.began_at < retention) return false;
         const state::ReadSpans& spans = run_.ledger().read_spans();
+        bool is_classic = false;
+        const auto expires_in = [&](sim::Instant from, sim::Instant to) {
+            return to > from && to - (is_classic ? from : commit.began_at) >= retention;
+        };
         sim::Instant owned_until = commit.began_at;
         for (const ReadSpan& each : spans.all()) {
             if (each.group != group_ || each.partition != partition_ || each.turns.empty() ||
                 each.turns.front().at >= until || each.over_at < commit.began_at)
                 continue;
             const ConsumerSetup* member = run_.setup().consumer(spans.reader_name(each.reader));
-            if (!member || !member->membership || !member->membership->is_classic) return true;
-            if (each.turns.front().at - owned_until >= retention) return true;
+            if (!member || !member->membership) return true;
+            is_classic = member->membership->is_classic;
+            if (expires_in(owned_until, each.turns.front().at)) return true;
             if (each.end != state::ReadSpanEnd::kLost)
                 owned_until = std::max(owned_until, std::min(each.over_at, until));
         }
-        return until - owned_until >= retention;
+        return expires_in(owned_until, until);
     }
 
     void check_decrease(const CommitRequest& before, const CommitRequest& after, sim::EventId at) {

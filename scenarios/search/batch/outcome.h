@@ -18,8 +18,8 @@ namespace assize::scenarios {
 /// the same kinds, and come from the same kinds of processes. Times, numbers and names are ignored.
 /// If the cause is known, only the guarantee and that cause are compared.
 struct Failure {
-    /// What failed, such as "durability.acked-survives", "limit.write_outage", "effect.skipped",
-    /// "crash" or "internal-error".
+    /// The name of the failed check, such as "durability.acked-survives", "limit.write_outage",
+    /// "effect.skipped", "crash" or "internal-error".
     std::string property;
     /// Identifies the kind of failure. It consists of `property` and a hash of the events that
     /// explain the violation, such as "durability.acked-survives-7b3e01c2". If the violation has a

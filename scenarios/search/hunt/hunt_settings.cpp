@@ -175,7 +175,7 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
         plan.consumers.clear();
         plan.pipelines.clear();
         plan.app = AppPlan{.until = AppUntil::kExit};
-        plan.policy.allowed.emplace(checkers::kNothingToCheck);  // The user has written no [app].
+        plan.policy.allowed.emplace(checkers::kNothingDeclared);
         return plan;
     };
     return PlanSource{
@@ -318,7 +318,8 @@ std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptio
 }
 
 /// Returns the plan that the scenario of a saved failure has now, or std::nullopt if the hunt does
-/// not have that scenario. If [hunt] varies its settings, those of the failure are preferred.
+/// not have that scenario. If [hunt] varies the settings, prefers a plan with the failure's
+/// settings.
 std::optional<Plan> present_plan(const Plan& saved, const PlanSource& source, std::uint64_t files) {
     constexpr std::uint64_t kVariations = 32;
     std::optional<Plan> first;

@@ -188,6 +188,8 @@ std::optional<Input> AppWatch::end_by_timeout(const State& state) {
     // transaction open, which only the transaction timeout ends.
     const bool is_complete = state.seems_done && !state.is_busy;
     const bool has_caught_up = is_complete && !state.is_awaited;
+    // A client that hangs leaves its group only after max.poll.interval.ms. Let its timeout pass.
+    if (!is_complete && progress.longest_wait(now) >= timeout / 4) return std::nullopt;
     return end_after_watching(state, {has_caught_up ? kCaughtUp : kIdle, is_complete});
 }
 

@@ -17,6 +17,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 HERE = Path(__file__).resolve().parent
 LOSS = HERE / "inputs/loss.toml"
 REJECTED = HERE / "inputs/all_sends_rejected.toml"
+DELETED_LATER = HERE / "inputs/loss_and_deletions.toml"
 RESULTS = {0: "held", 1: "violated", 2: "undecided"}
 
 
@@ -52,6 +53,22 @@ class Effects(unittest.TestCase):
         self.assize(1, "replay", "out/latest", "--strict")
         self.assize(0, "replay", "out/latest", "--strict", "--allow=lost")
         self.verdict(0, LOSS, '--set=expect.deny=["lost"]', "--allow=lost")
+
+    def test_clients_see_a_loss_whose_offsets_were_used_again_and_then_deleted(self):
+        for setting in "cleanup.policy=compact", "retention.ms=3000":
+            with self.subTest(setting):
+                options = DELETED_LATER, f"--set=topic.0.config.{setting}"
+                inside = self.verdict(1, *options)["account"]
+                outside = self.verdict(1, *options, "--clients-only")["account"]
+                self.assertGreater(inside["deleted"], 100)
+                self.assertEqual(outside["lost"], inside["lost"])
+
+    def test_a_reader_does_not_call_records_deleted_that_were_lost_with_acks_zero(self):
+        verdict = self.verdict(1, DELETED_LATER, "--set=producer.0.config.acks=0",
+                               '--set=consumer=[{topics=["t"]}]', "--clients-only",
+                               "--set=topic.0.config.retention.ms=3000")
+        self.assertGreater(verdict["account"]["lost"], 0)
+        self.assertEqual(verdict["readers"][0]["lost"], verdict["account"]["lost"])
 
     def test_duplicates_fail_only_if_they_are_denied(self):
         self.assertIn("duplicated", self.verdict(0, "crash_between_commits")["effects"])

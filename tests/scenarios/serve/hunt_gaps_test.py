@@ -60,6 +60,18 @@ class HuntGaps(ServeTest):
         self.assertIn("[app]", self.hunt(2, "[app]", *options, before=silent))
         self.hunt(0, "[app]", *options, "--allow", "unchecked", before=silent)
 
+    def test_a_hunt_without_the_table_app_needs_no_declaration_but_a_record(self):
+        options = "--virtual-time", "--runs", 1
+        exits = SENDER + "sys.exit()\n"
+        self.hunt(0, "", *options, before=exits)
+        only_joins = ("import os, time, confluent_kafka\n"
+                      "consumer = confluent_kafka.Consumer({'group.id': 'g', 'bootstrap.servers':"
+                      " os.environ['KAFKA_BOOTSTRAP_SERVERS']})\n"
+                      "consumer.subscribe(['orders']); consumer.poll(8); consumer.close(); exit()")
+        done = assize("hunt", self.scenario(""), "--out", self.folder / "out", *options, "--",
+                      DEBIAN_PYTHON, "-c", only_joins)
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+
     def test_a_hunt_without_limits_needs_all_cases_and_a_sample_says_so(self):
         output = self.hunt(0, APP, "--virtual-time", "--runs", 2, values="a")
         self.assertRegex(output, r"\APASSED: 2 of \d+ cases .*\(only a sample\)\n")

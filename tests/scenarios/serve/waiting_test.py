@@ -114,6 +114,13 @@ class WaitsOfOthers(Sessions):
         verdict = self.session(1, scenario, "--virtual-time", "--", DEBIAN_PYTHON, "-c", hangs)
         self.assertIn("app.progress", violated(verdict))
 
+    def test_an_application_that_hangs_after_its_library_has_fetched_everything_is_stuck(self):
+        hangs = (PROGRAMS / "correct_relay.py").read_text().replace(
+            "producer.flush()", "producer.flush(); record.value() == b'v3' and time.sleep(1e6)")
+        verdict = self.session(1, RELAY.replace("rate = 1,", "rate = 1000,"), "--virtual-time",
+                               "--", DEBIAN_PYTHON, "-c", hangs)
+        self.assertIn("app.progress", violated(verdict))
+
     def test_the_time_of_the_setup_does_not_count(self):
         for seconds in 55, 150:
             self.session(0, f'topic = [{{ name = "b" }}]\n[app]\nsetup = "sleep {seconds}"\n'

@@ -97,7 +97,7 @@ class Cluster:
         """Heals and judges this cluster, and starts an empty one on the same ports.
 
         With `report` the folder has report.html even if no guarantee was violated. With
-        `forbid_loss` the cluster is judged as that of a test, so its faults must have started even
+        `forbid_loss` the cluster counts as a test's cluster, so its faults must have started even
         if no client has used it. A loss fails in any case, unless it is expected or allowed.
         """
         loss = "&loss=expected" if self._expects_loss else "&loss=forbidden" if forbid_loss else ""

@@ -72,10 +72,19 @@ TEST(OffsetsSeen, an_offset_may_be_gone_only_after_its_retention) {
     for (const std::int64_t seconds : {59, 60}) {
         MembersOnly script;
         script.respond(4);
-        script.pass(sim::Duration::seconds(seconds));
-        EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset),
-                  seconds == 60 ? "held* held*" : "violated* held*");
+        script.pass(sim::Duration::seconds(seconds - 1));
+        script.give_back("consumer-1");
+        script.pass(sim::Duration::seconds(1));
+        script.take("consumer-2", 0, model::PositionReason::kReset);
+        EXPECT_EQ(script.status(Property::kOffsetsSurvive), seconds == 60 ? "held*" : "violated*");
     }
+}
+
+TEST(OffsetsSeen, an_old_offset_cannot_expire_if_the_partition_always_had_an_owner) {
+    MembersOnly script;
+    script.respond(4);
+    script.pass(sim::Duration::seconds(100));
+    EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset), "violated* held*");
 }
 
 TEST(OffsetsSeen, a_classic_group_keeps_an_old_offset_while_the_partition_has_an_owner) {

@@ -10,6 +10,7 @@
 
 #include "sim/id.h"
 #include "sim/running_hash.h"
+#include "sim/sentence.h"
 #include "sim/time.h"
 
 namespace assize::sim {
@@ -90,6 +91,9 @@ inline void add(RunningHash& hash, std::string_view value) {
     hash.add(value);
 }
 inline void add(RunningHash&, Wording) {}
+inline void add(RunningHash& hash, const Sentence& value) {
+    hash.add(std::uint64_t{value.empty()});
+}
 template <class T>
 void add(RunningHash& hash, const std::optional<T>& value) {
     hash.add(std::uint64_t{value.has_value()});
@@ -178,10 +182,14 @@ constexpr std::string_view field_name(Member F::* wanted) {
     return found.value();
 }
 
-/// Adds the fields of an event to a hash, in declaration order.
+/// Adds the fields of an event to a hash, in declaration order. The hash covers no wording, so it
+/// leaves out a Wording, the words of a Sentence, and the member that `F::kWording` points to.
 template <Payload F>
 void add_fields(const F& event, RunningHash& hash) {
     F::fields([&](std::string_view, auto member, std::string_view) {
+        if constexpr (requires { member == F::kWording; }) {
+            if (member == F::kWording) return;
+        }
         event_detail::add(hash, event.*member);
     });
 }

@@ -23,6 +23,19 @@ bool is_utf8(std::string_view bytes) {
     return utf8::is_valid(bytes);
 }
 
+Result<std::string, std::string> text_of_file(std::string_view bytes) {
+    if (bytes.find('\0') != bytes.npos)
+        return Failure(std::string("it is UTF-16 or binary; save it as UTF-8"));
+    if (utf8::starts_with_bom(bytes)) bytes.remove_prefix(sizeof utf8::bom);
+    std::string text;
+    for (std::size_t end = 0; (end = bytes.find('\r')) != bytes.npos;
+         bytes.remove_prefix(end + 1)) {
+        text += bytes.substr(0, end);
+        if (!bytes.substr(end).starts_with("\r\n")) text += '\n';
+    }
+    return std::move(text) += bytes;
+}
+
 std::string replace_invalid_utf8(std::string_view text, char replacement) {
     return utf8::replace_invalid(text, static_cast<char32_t>(replacement));
 }

@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/result.h"
+
 // UTF-8 for all libraries. Only unicode.cpp includes utfcpp, and no function throws on bad input.
 
 namespace assize::sim {
@@ -20,6 +22,11 @@ Utf8Character first_character(std::string_view text);
 
 /// Returns true if the bytes are UTF-8, without surrogates and overlong forms.
 bool is_utf8(std::string_view bytes);
+
+/// Returns the text of a file without its byte order mark, and with "\n" at the end of each line.
+/// Other bytes stay as they are, because each format has its own rule for invalid UTF-8.
+/// Fails: The bytes are not text. The message names the cause.
+Result<std::string, std::string> text_of_file(std::string_view bytes);
 
 /// Returns false for the second and later bytes of a character.
 constexpr bool begins_character(char byte) {

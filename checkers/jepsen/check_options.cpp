@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -29,39 +30,9 @@ constexpr std::array<std::string_view, 7> kKeys{
     "unclean.leader.election.enable",
 };
 
-// A value and its position in the file.
-struct Given {
-    std::string value;
-    SourcePosition place;
-};
+using Given = ContractSetting;
 using GivenByKey = std::map<std::string, Given, std::less<>>;
 using Rejection = std::optional<ReadError>;
-
-std::string_view without_space(std::string_view text) {
-    const std::size_t first = text.find_first_not_of(" \t\r");
-    if (first == std::string_view::npos) return {};
-    return text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
-}
-
-Rejection take_line(std::string_view line, std::uint32_t number, GivenByKey& given) {
-    const std::size_t begin = line.find_first_not_of(" \t\r");
-    if (begin == std::string_view::npos || line[begin] == '#' || line[begin] == '!') return {};
-    const SourcePosition at_key{.line = number, .column = static_cast<std::uint32_t>(begin + 1)};
-    const std::size_t equals = line.find('=');
-    if (equals == std::string_view::npos) return ReadError{at_key, "expected key=value"};
-    const std::string_view key = without_space(line.substr(0, equals));
-    const std::string_view value = without_space(line.substr(equals + 1));
-    if (!sim::contains(kKeys, key)) {
-        const auto meant = sim::one_edit_from(key, kKeys);
-        if (!meant) return {};
-        return ReadError{at_key, fmt::format("unknown key '{}' (did you mean {}?)", key, *meant)};
-    }
-    const SourcePosition at_value{.line = number, .column = static_cast<std::uint32_t>(equals + 2)};
-    if (!given.try_emplace(std::string(key), Given{std::string(value), at_value}).second) {
-        return ReadError{at_key, fmt::format("{} a second time", key)};
-    }
-    return {};
-}
 
 /// Converts the values in the file to typed options, and stores the first error.
 class OptionReader {
@@ -139,13 +110,19 @@ tl::expected<KafkaContract, ReadError> contract_from(const GivenByKey& given) {
 
 }  // namespace
 
-tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream) {
+tl::expected<KafkaContract, ReadError> contract_of(const std::vector<ContractSetting>& settings) {
     GivenByKey given;
-    std::string line;
-    for (std::uint32_t number = 1; std::getline(stream, line); ++number) {
-        if (const Rejection rejection = take_line(line, number, given)) {
-            return tl::unexpected(*rejection);
+    for (const ContractSetting& each : settings) {
+        std::string key = each.key;
+        std::ranges::transform(key, key.begin(), [](unsigned char c) { return std::tolower(c); });
+        auto meant = sim::contains(kKeys, key) ? std::optional<std::string_view>(key)
+                                               : sim::one_edit_from(key, kKeys);
+        if (meant == each.key) meant.reset();
+        if (meant) {
+            return tl::unexpected(ReadError{
+                each.place, fmt::format("unknown key '{}' (did you mean {}?)", each.key, *meant)});
         }
+        given.insert_or_assign(each.key, each);
     }
     return contract_from(given);
 }

@@ -1,9 +1,10 @@
 #pragma once
 
 #include <cstdint>
-#include <istream>
 #include <optional>
+#include <string>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "checkers/jepsen/history/source.h"
 
@@ -30,12 +31,19 @@ struct KafkaContract {
     bool unclean_leader_election_enable = false;
 };
 
-/// Reads a file in Kafka's properties format: `key=value` lines, and comments that start with #.
+/// A line of a properties file.
+struct ContractSetting {
+    std::string key;
+    std::string value;
+    SourcePosition place = {};
+};
+
+/// Returns the contract of Kafka's settings.
 /// Only these keys are used: acks, enable.idempotence, retries,
 /// max.in.flight.requests.per.connection, isolation.level, transactional.id and
 /// unclean.leader.election.enable. Other keys are ignored.
-/// Fails: A value is out of range, a key appears twice, or a key looks like a typo.
-tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream);
+/// Fails: A value is out of range, or a key looks like a typo.
+tl::expected<KafkaContract, ReadError> contract_of(const std::vector<ContractSetting>& settings);
 
 /// The options for checking a history. If `contract` (the Kafka configuration) is not set, the same
 /// anomalies are allowed as in Jepsen.

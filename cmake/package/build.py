@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Makes the packages from a finished build, and prints their paths (docs/guides/install.md).
 
-    build.py BUILD FOLDER
+    build.py BUILD FOLDER [--only-wheel]
 """
 
 import os
@@ -79,13 +79,17 @@ def make_jar(version: str, work: Path) -> Path:
     return jar
 
 
-def main(build: Path, folder: Path):
+def main(build: Path, folder: Path, only_wheel: bool):
     os.umask(0o022)  # The packages keep the permissions of their folders.
     version = run(build / "bin/assize", "--version").split()[1]
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=folder) as scratch:
         work = Path(scratch)
-        packages = [make_wheel(build, version, work), make_deb(build, work)]
+        wheel = make_wheel(build, version, work)
+        if only_wheel:
+            print(wheel.replace(folder / wheel.name))
+            return
+        packages = [wheel, make_deb(build, work)]
         if shutil.which("javac") and all(each.exists() for each in JUNIT):
             packages.append(make_jar(version, work))
         else:
@@ -100,7 +104,7 @@ def main(build: Path, folder: Path):
 
 if __name__ == "__main__":
     try:
-        main(*(Path(each).absolute() for each in sys.argv[1:]))
+        main(*(Path(each).absolute() for each in sys.argv[1:3]), "--only-wheel" in sys.argv[3:])
     except (OSError, subprocess.CalledProcessError) as error:
         print(f"{getattr(error, 'stdout', '')}assize: {error}", file=sys.stderr)
         sys.exit(INTERNAL)

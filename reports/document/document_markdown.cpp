@@ -1,20 +1,22 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 
 #include "reports/document/document.h"
+#include "sim/quoting.h"
 
 namespace assize::reports {
 
 namespace {
 
-/// Escapes text for Markdown. Single underscores are not escaped, because they are not markup
-/// inside a word.
+/// Escapes text for Markdown. An underscore inside a word is not escaped, because it is no markup.
 std::string for_markdown(std::string_view text) {
     std::string escaped;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool is_markup = std::string_view("\\`*[<|#~").find(text[i]) != text.npos;
-        if (is_markup || text.substr(i, 2) == "__") escaped += '\\';
+        const bool is_markup = std::string_view("\\`*[<|#~&$").find(text[i]) != text.npos;
+        const bool is_in_word = i > 0 && std::isalnum(static_cast<unsigned char>(text[i - 1])) != 0;
+        if (is_markup || (text[i] == '_' && !is_in_word)) escaped += '\\';
         escaped += static_cast<unsigned char>(text[i]) < ' ' ? ' ' : text[i];
     }
     return escaped;
@@ -25,7 +27,7 @@ std::string markdown_row(const Document::Row& cells, std::size_t columns) {
     for (std::size_t i = 0; i < columns; ++i) {
         std::string text = i < cells.size() ? for_markdown(cells[i].text) : "";
         if (!text.empty() && !cells[i].link.empty() && !cells[i].link.starts_with('#'))
-            text = fmt::format("[{}](<{}>)", text, cells[i].link);
+            text = fmt::format("[{}](<{}>)", text, for_markdown(cells[i].link));
         if (!text.empty() && cells[i].tone == Tone::kBad) text = "**" + text + "**";
         line += "| " + text + " ";
     }
@@ -91,7 +93,7 @@ std::string to_markdown(const Document& document) {
             text += fmt::format("\n## {}\n{}", heading, body);
         }
     }
-    return text;
+    return sim::with_controls_escaped(text);
 }
 
 }  // namespace assize::reports

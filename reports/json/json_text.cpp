@@ -12,6 +12,20 @@ std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout) {
     return text;
 }
 
+bool is_too_deep(std::string_view json) {
+    constexpr int kMaxDepth = 100;
+    int depth = 0;
+    bool is_in_string = false;
+    for (std::size_t at = 0; at < json.size() && depth <= kMaxDepth; ++at) {
+        const char each = json[at];
+        if (each == '\\') ++at;
+        if (each == '"') is_in_string = !is_in_string;
+        if (!is_in_string)
+            depth += each == '[' || each == '{' ? 1 : each == ']' || each == '}' ? -1 : 0;
+    }
+    return depth > kMaxDepth;
+}
+
 std::string json_for_script(std::string_view json) {
     std::string safe;
     for (std::size_t at; (at = json.find('<')) != json.npos; json.remove_prefix(at + 1)) {

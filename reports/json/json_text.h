@@ -15,6 +15,11 @@ enum class JsonLayout : bool {
 /// that come from the user or from a Kafka client.
 std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout = JsonLayout::kLine);
 
+/// Returns true if objects and arrays are nested so deeply that copying them could overflow the
+/// stack. kTooDeep is the error message.
+bool is_too_deep(std::string_view json);
+inline constexpr const char* kTooDeep = "expected at most 100 levels of objects and arrays";
+
 /// Returns equivalent JSON that contains no "<". This prevents a string in the JSON from closing
 /// the script element of an HTML page.
 std::string json_for_script(std::string_view json);

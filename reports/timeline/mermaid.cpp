@@ -6,6 +6,7 @@
 
 #include "reports/timeline/breaks.h"
 #include "reports/timeline/text.h"
+#include "sim/quoting.h"
 
 namespace assize::reports {
 
@@ -14,10 +15,13 @@ namespace {
 // Replaces Mermaid's special characters with entities.
 std::string escaped(std::string_view text) {
     std::string escaped;
-    for (const char c : text) {
+    for (const char c : sim::with_controls_escaped(text)) {
         switch (c) {
             case '#': escaped += "#35;"; break;
             case ';': escaped += "#59;"; break;
+            case '$': escaped += "#36;"; break;
+            case '%': escaped += "#37;"; break;
+            case '&': escaped += "#38;"; break;
             case '<': escaped += "#lt;"; break;
             case '>': escaped += "#gt;"; break;
             case '\n': escaped += ' '; break;

@@ -1,15 +1,15 @@
 #include "scenarios/audit/audit_command.h"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include <filesystem>
-#include <fstream>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "checkers/caveat_list.h"
 #include "reports/html/document_html.h"
+#include "reports/json/json_text.h"
 #include "reports/words/quoting.h"
 #include "scenarios/audit/live/read_cluster.h"
 #include "scenarios/audit/read/read_files.h"
@@ -23,6 +23,10 @@
 #include "scenarios/console/progress.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/run/output.h"
+#include "scenarios/run/run_folder.h"
+#include "sim/native/os/folder_lock.h"
+#include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 
@@ -101,17 +105,16 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
     audit::ExampleFiles files{.folder = folder};
     for (const audit::Row& row : result.rows) {
         for (const audit::Cell& cell : row.cells.values) {
-            std::ifstream file(cell.timeline);
-            if (file)
-                files.pictures[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
+            if (const auto picture = os::read_whole_file(cell.timeline))
+                files.pictures[cell.timeline] = *picture;
         }
     }
     const std::string git(build_info().git_revision);
-    TRY(os::write_whole_file(folder / "audit.json", audit_json(result, git)));
-    TRY(os::write_whole_file(folder / "audit.html",
-                             to_html(audit_document(result, files), "assize audit")));
+    TRY(write_output(folder / "audit.json", OutputKind::kResult, audit_json(result, git)));
+    TRY(write_output(folder / "audit.html", OutputKind::kPage,
+                     to_html(audit_document(result, files), "assize audit")));
     if (junit.empty()) return {};
-    return os::write_whole_file(junit, audit_junit(result, git));
+    return write_output(junit, OutputKind::kJunit, audit_junit(result, git));
 }
 
 ExitCode audit_and_report(const audit::Deployment& deployment, const audit::SmallCluster& cluster,
@@ -153,48 +156,29 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     return audit::wording::conclusion_of(*result).code;
 }
 
-/// Returns the path of an input file that the audit would overwrite, if there is such a file.
-std::optional<std::string> overwritten_input(const AuditSettings& settings,
-                                             const audit::Deployment& deployment,
-                                             const std::filesystem::path& folder) {
-    std::set<std::string> inputs = deployment.side_files;
-    inputs.insert(settings.paths.begin(), settings.paths.end());
-    inputs.insert(settings.command_config);
-    const std::filesystem::path outputs[] = {settings.emit_scenario, settings.junit,
-                                             folder / "audit.json", folder / "audit.html"};
-    for (const std::string& input : inputs) {
-        for (const auto& output : outputs) {
-            std::error_code missing;
-            if (std::filesystem::equivalent(input, output, missing)) return input;
-        }
+/// Removes the examples that an earlier audit.json names, if they are in `folder`.
+void remove_examples(const nlohmann::json& earlier, const std::filesystem::path& folder) {
+    const auto values = earlier.flatten();
+    for (const auto& [pointer, value] : values.items()) {
+        if (!value.is_string() || (!pointer.ends_with("/plan") && !pointer.ends_with("/report")))
+            continue;
+        const std::filesystem::path path = value.get<std::string>();
+        if (pointer.ends_with("/plan")) remove_output(folder / path.filename(), OutputKind::kPlan);
+        if (path.filename() == kReportFile && path.parent_path().has_stem() &&
+            path.parent_path().stem() != "..")
+            remove_runs(folder / path.parent_path().filename());
     }
-    return std::nullopt;
 }
 
-/// Returns true if writing `text` to the file would destroy something, such as the user's edits.
-bool has_other_text(const std::filesystem::path& path, const std::string& text) {
-    std::error_code missing;
-    if (!std::filesystem::is_regular_file(path, missing)) return false;
-    std::ifstream file(path);
-    const std::string present(std::istreambuf_iterator<char>(file), {});
-    return !present.empty() && present != text;
-}
-
-/// Removes the result files of an earlier audit. Otherwise, if the new audit stopped early, the
-/// user could mistake the old results for new results. All other files are kept, because they could
-/// be inputs of the audit.
+/// Removes the results of an earlier audit. Otherwise, if the new audit stopped early, the user
+/// could mistake the old results for new results.
 void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
-    const std::pair<std::filesystem::path, const char*> results[] = {
-        {junit, "<testsuite name=\"assize.audit\""},
-        {folder / "audit.json", "\"schema\""},
-        {folder / "audit.html", "<title>Assize"}};
-    for (const auto& [path, mark] : results) {
-        std::error_code ignored;
-        if (!std::filesystem::is_regular_file(path, ignored)) continue;
-        std::string start(512, ' ');
-        std::ifstream(path).read(start.data(), std::ssize(start));
-        if (start.find(mark) != start.npos) std::filesystem::remove(path, ignored);
-    }
+    const std::string text = os::read_text_file(folder / "audit.json").value_or("");
+    if (!reports::is_too_deep(text))
+        remove_examples(nlohmann::json::parse(text, nullptr, false), folder);
+    remove_output(junit, OutputKind::kJunit);
+    remove_output(folder / "audit.json", OutputKind::kResult);
+    remove_output(folder / "audit.html", OutputKind::kPage);
 }
 
 }  // namespace
@@ -203,22 +187,20 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
     const auto options = audit_options(settings);
     if (!options) return print_error(ExitCode::kUsage, options.error());
 
+    sim::Result<os::OwnedDescriptor, std::string> lock = os::OwnedDescriptor();
+    if (std::error_code ignored;
+        options->runs != 0 && std::filesystem::exists(options->folder, ignored))
+        lock = os::lock_folder(options->folder);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
     const auto deployment = read_sources(settings);
     if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
-    if (const auto input = overwritten_input(settings, *deployment, options->folder)) {
-        return print_error(
-            ExitCode::kUsage,
-            *input + " is an input of the audit, and would be overwritten; name another file");
-    }
+    for (const std::string& each : deployment->side_files) protect_input(each);
     const auto cluster = small_cluster_of(*deployment);
     if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
     if (!settings.emit_scenario.empty()) {
-        if (has_other_text(settings.emit_scenario, cluster->file))
-            return print_error(
-                ExitCode::kCannotWrite,
-                settings.emit_scenario + " already exists; remove it, or name another file");
-        const auto written = os::write_whole_file(settings.emit_scenario, cluster->file);
+        const auto written =
+            write_output(settings.emit_scenario, OutputKind::kScenario, cluster->file);
         if (!written) return print_error(ExitCode::kCannotWrite, written.error());
     }
     if (options->runs == 0) {
@@ -230,6 +212,8 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
         if (common.json) fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
         return ExitCode::kHeld;
     }
+    if (lock->get() < 0) lock = os::lock_folder(options->folder);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     return audit_and_report(*deployment, *cluster, *options, settings.junit, common);
 }
 

@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -10,6 +11,7 @@
 #include "scenarios/cli/command_line.h"
 #include "scenarios/console/common_options.h"
 #include "scenarios/run/exit_code.h"
+#include "scenarios/run/output.h"
 
 namespace assize::scenarios {
 
@@ -21,6 +23,9 @@ struct Command {
     CLI::App& line;              // The parser of the whole command line.
     CLI::App* parser = nullptr;  // The parser of this command, which `line` owns.
     std::function<ExitCode(const CommonOptions&)> run = {};  // Called at most once, after parsing.
+
+    /// The options that name a file to write. Any other argument that names a file is an input.
+    std::map<std::string, OutputKind> outputs = {{"--summary", OutputKind::kSummary}};
 
     /// Sets the name of the command and the function that runs it. Returns the options object that
     /// will be passed to `function`. The object lives as long as the command.

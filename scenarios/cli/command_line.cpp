@@ -18,6 +18,7 @@
 #include "scenarios/console/safe_streams.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/run/run_folder.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios {
@@ -37,19 +38,7 @@ constexpr std::pair<const char*, const char*> kAbsentCommands[] = {
     {"package", "the packages are built by the wrapper: ./assize package"},
     {"docs", "the manual is built by the wrapper: ./assize docs"},
     {"bench", "the benchmarks are run by the wrapper: ./assize bench"},
-    {"why",
-     "`why` was removed; `assize run` names the faults that an effect needs, and `assize shrink` "
-     "finds their possible times"},
-    {"diff", "`diff` was removed; `assize replay` names the first difference from a saved run"},
-    {"show", "`show` was removed; use `assize log RUN --event ID`"},
-    {"merge", "`merge` was removed; use `assize hunt --merge SHARD...`"},
-    {"schema", "`schema` was removed; use `assize list schema`"},
 };
-
-constexpr std::pair<const char*, const char*> kRenamedOptions[] = {{"--seconds", "--budget"},
-                                                                   {"--attempts", "--runs"},
-                                                                   {"--output", "--out"},
-                                                                   {"--slice", "--about"}};
 
 /// Keeps the help within 100 columns, and lists the commands before the options.
 class HelpFormatter final : public CLI::Formatter {
@@ -142,10 +131,6 @@ std::string unknown_option(const CLI::App& line, const std::string& argument) {
         std::ranges::copy(option_names(*command), std::back_inserter(known));
         of_what = " of " + command->get_name();
     }
-    for (const auto& [old, now] : kRenamedOptions) {
-        if (name == old && sim::contains(known, now))
-            return fmt::format("{} was removed; use {}", old, now);
-    }
     return fmt::format("unknown option '{}'{}{}", name, of_what, did_you_mean(name, known));
 }
 
@@ -167,6 +152,37 @@ ExitCode reject(const CLI::App& line, const CLI::ParseError& error) {
     if (!unknown.empty())
         return print_error(ExitCode::kUsage, unknown_argument(line, unknown.front()));
     return print_error(ExitCode::kUsage, error.what());
+}
+
+/// Protects the inputs of a command, and checks its outputs before it starts to work.
+std::optional<ExitCode> check_files(const Command& command, const CommonOptions& common) {
+    namespace fs = std::filesystem;
+    std::vector<std::pair<fs::path, OutputKind>> outputs;
+    for (const CLI::App* parser : {&command.line, command.parser}) {
+        for (const CLI::Option* option : parser->get_options()) {
+            const OutputKind* kind = sim::lookup(command.outputs, option->get_name());
+            for (const fs::path path : option->results()) {
+                if (kind && !path.empty()) outputs.emplace_back(path, *kind);
+                if (kind || !(option->get_positional() || option->get_type_name() == "FILE"))
+                    continue;
+                for (const fs::path& each : {path, path / kPlanFile, path / "hunt.json"})
+                    protect_input(each);
+            }
+        }
+    }
+    for (const std::string& each : common.client_command) protect_input(each);
+    std::set<fs::path> seen;
+    for (const auto& [path, kind] : outputs) {
+        if (const auto checked = check_output(path, kind); !checked)
+            return print_error(is_input(path) ? ExitCode::kUsage : ExitCode::kCannotWrite,
+                               checked.error());
+        std::error_code ignored;
+        const bool is_stream = fs::is_other(path, ignored);
+        if (!seen.insert(fs::weakly_canonical(fs::absolute(path), ignored)).second && !is_stream)
+            return print_error(ExitCode::kUsage,
+                               path.string() + " is named for two outputs; name another file");
+    }
+    return std::nullopt;
 }
 
 ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<CommandGroup>& table) {
@@ -231,6 +247,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
     if (wrong) return print_error(ExitCode::kUsage, *wrong);
     set_color_of_stdout(color_for(common));
     permit_targets_of(*chosen->parser);
+    if (const auto rejected = check_files(*chosen, common)) return *rejected;
     return chosen->run(common);
 }
 

@@ -42,7 +42,7 @@ void add_plan_options(Command& command, PlanOptions& options) {
     add_broker_config(command, options.broker_config);
     command.option("--out", "DIR", options.out,
                    "Write or replace the run's folder in DIR (default: out)");
-    command.option("--bug,--variant", "NAME", options.bug,
+    command.option("--bug", "NAME", options.bug,
                    "Switch on a bug in the simulated cluster (see assize list bugs)");
     add_strict(command, options.strict);
     add_caveat_policy(command, options.caveats);
@@ -116,6 +116,7 @@ void add_limits(Command& command, Limits& limits) {
 }
 
 void add_metrics(Command& command, MetricsOption& option) {
+    command.outputs["--metrics"] = OutputKind::kMetrics;
     command.parser
         ->add_option_function<std::string>(
             "--metrics", [&option](const std::string& file) { option.file = file; },

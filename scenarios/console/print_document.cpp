@@ -13,6 +13,8 @@
 
 #include "reports/json/json_text.h"
 #include "scenarios/console/print_error.h"
+#include "scenarios/plan/hidden_text.h"
+#include "scenarios/run/output.h"
 
 namespace assize::scenarios {
 namespace {
@@ -25,6 +27,17 @@ bool is_set(const char* variable) {
 bool is_dumb_terminal() {
     const char* term = std::getenv("TERM");
     return term && std::string_view(term) == "dumb";
+}
+
+/// A document hides all arguments of the user's command. The terminal is for the user, who must be
+/// able to paste the command, so it gets back those that do not look like secrets.
+std::string with_ordinary_arguments(std::string text, const std::vector<std::string>& command) {
+    if (command.empty()) return text;
+    const std::string hidden = " -- " + command_without_secrets(command, TextKind::kShell);
+    const std::string shown = " -- " + command_without_secrets(command, TextKind::kMessage);
+    for (std::size_t at = 0; (at = text.find(hidden, at)) != text.npos; at += shown.size())
+        text.replace(at, hidden.size(), shown);
+    return text;
 }
 
 bool summary_failed = false;
@@ -42,12 +55,15 @@ void print_document(const reports::Document& document, const CommonOptions& comm
     using Level = reports::Document::Level;
     const reports::TextStyle style{.color = color_for(common),
                                    .level = common.verbose ? Level::kDetail : Level::kMain};
-    if (!common.json && !common.quiet)
-        fmt::print("{}", to_text(document, style).substr(std::exchange(bytes_printed_ahead, 0)));
+    if (!common.json && !common.quiet) {
+        const std::string text =
+            to_text(document, style).substr(std::exchange(bytes_printed_ahead, 0));
+        fmt::print("{}", with_ordinary_arguments(text, common.client_command));
+    }
     if (common.summary.empty()) return;
     // Append to the file, because earlier commands of a CI step may have written to it.
     std::ofstream file(common.summary, std::ios::app);
-    if (file << to_markdown(document) << std::endl) return;
+    if (file << to_markdown(document) << "\n" << kEndOfSummary << std::endl) return;
     summary_failed = true;
     print_error(ExitCode::kCannotWrite,
                 fmt::format("cannot write {}: {}", common.summary, std::strerror(errno)));

@@ -5,13 +5,14 @@
 
 #include <cstdio>
 
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/suggest.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios {
 
 ExitCode print_error(ExitCode code, std::string_view why) {
-    fmt::print(stderr, "assize: {}\n", why);
+    fmt::print(stderr, "assize: {}\n", without_secrets(why, TextKind::kSetting));
     return code;
 }
 

@@ -9,7 +9,7 @@
 #include <cstdio>
 
 #include "reports/document/colors.h"
-#include "sim/unicode.h"
+#include "sim/quoting.h"
 
 namespace assize::scenarios {
 
@@ -25,7 +25,9 @@ SafeStream safe_errors{STDERR_FILENO};
 
 ssize_t write_escaped(void* cookie, const char* bytes, std::size_t size) {
     SafeStream& stream = *static_cast<SafeStream*>(cookie);
-    const std::string text = with_controls_escaped({bytes, size}, stream.color);
+    std::span<const std::string_view> kept;
+    if (stream.color == reports::Color::kYes) kept = reports::kColorCodes;
+    const std::string text = sim::with_controls_escaped({bytes, size}, kept);
     for (std::string_view rest = text; !rest.empty();) {
         const ssize_t written = ::write(stream.descriptor, rest.data(), rest.size());
         if (written >= 0) {
@@ -46,26 +48,6 @@ std::FILE* open_safe_stream(SafeStream& stream) {
 }
 
 }  // namespace
-
-std::string with_controls_escaped(std::string_view text, reports::Color color) {
-    const auto begins_text = [&](std::string_view code) { return text.starts_with(code); };
-    std::string safe;
-    while (!text.empty()) {
-        const auto [code, bytes, is_valid] = sim::first_character(text);
-        const bool is_control = code < 0x20 || (code >= 0x7f && code < 0xa0);
-        if (!is_valid) {
-            safe += fmt::format("\\x{:02x}", std::uint32_t{code});
-        } else if (!is_control || code == '\n' || code == '\t' ||
-                   (color == reports::Color::kYes &&
-                    std::ranges::any_of(reports::kColorCodes, begins_text))) {
-            safe += text.substr(0, bytes);
-        } else {
-            safe += fmt::format("\\u{:04x}", std::uint32_t{code});
-        }
-        text.remove_prefix(bytes);
-    }
-    return safe;
-}
 
 void install_safe_streams() {
     // The GNU C library documents that a program may assign to `stdout` and `stderr`.

@@ -26,6 +26,7 @@
 #include "scenarios/run/exit_code.h"
 #include "scenarios/run/history_file.h"
 #include "scenarios/run/monitor/metrics_history.h"
+#include "scenarios/run/output.h"
 #include "sim/native/os/output_file.h"
 
 namespace assize::scenarios {
@@ -99,10 +100,11 @@ public:
             return;
         }
         const auto written =
-            os::OutputFile::create(options_.history_file).and_then([&](os::OutputFile&& file) {
-                recorder_.write_lines([&](std::string_view line) { file.append(line); });
-                return file.write("");
-            });
+            create_output(options_.history_file, OutputKind::kHistory)
+                .and_then([&](os::OutputFile&& file) {
+                    recorder_.write_lines([&](std::string_view line) { file.append(line); });
+                    return file.write("");
+                });
         if (!written) outcome_.file_errors.push_back(written.error());
     }
 
@@ -124,8 +126,10 @@ public:
     }
     ~MetricsKeeper() override {
         if (InterruptGuard::is_interrupt_requested()) return;
-        const auto written = os::OutputFile::create(path_).and_then(
-            [&](os::OutputFile&& file) { return history_.write(file); });
+        const auto written =
+            create_output(path_, OutputKind::kMetrics).and_then([&](os::OutputFile&& file) {
+                return history_.write(file);
+            });
         if (!written) outcome_.file_errors.push_back(written.error());
         outcome_.notes.push_back(
             fmt::format("metrics for every {} s of simulated time were written to {}",

@@ -104,7 +104,7 @@ sim::Result<Plan, LoadError> draw_and_change(PlanChoice choice) {
 }  // namespace
 
 sim::Result<std::string, LoadError> read_text(const std::string& path) {
-    return os::read_whole_file(path).map_error(bad_input);
+    return os::read_text_file(path).map_error(bad_input);
 }
 
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path) {

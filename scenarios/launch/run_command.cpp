@@ -10,7 +10,6 @@
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/run/run_folder.h"
-#include "sim/native/os/folder_lock.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 
@@ -42,32 +41,26 @@ ExitCode run_plan(const LoadedPlan& loaded, const RunCommandOptions& options,
     if (options.clients_only) reproduce += " --clients-only";
     const std::string name = run_name(plan.scenario, plan.seed) + (plan.on ? "-kafka" : "") +
                              (plan.clients ? "-java" : "");
-    // Lock the folder, because real nodes store their data in it while they run.
-    sim::Result<os::OwnedDescriptor, std::string> lock = os::OwnedDescriptor();
-    if (has_real_processes(plan)) lock = os::lock_folder(std::filesystem::path(options.out) / name);
-    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
-    // Real nodes may fail to start, and the earlier run may have needed jars that are gone.
-    const auto earlier = has_real_processes(plan)
-                             ? RunFolder::set_aside(std::filesystem::path(options.out) / name)
-                             : std::nullopt;
-    auto folder = RunFolder::create(options.out, name);
-    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
+    // Real nodes may fail to start, and the earlier run may have needed jars that are gone.
+    auto folder = open_run_folder(std::filesystem::path(options.out) / name, plan_text,
+                                  {.keeps_earlier = has_real_processes(plan)}, common);
+    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     // Update the `latest` link now. If this run is killed, the link must not point to an earlier
     // verdict.
-    const bool is_written = folder->write(kPlanFile, plan_text) && folder->become_latest();
-    if (!is_written && !os::is_out_of_space(*folder->error()))
+    if (!folder->become_latest() && !os::is_out_of_space(*folder->error()))
         return print_error(ExitCode::kCannotWrite, *folder->error());
     phases.done("the plan");
 
     LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder), common);
     phases.done("the run");
     if (!live_run.result.has_verdict()) {
-        if (earlier)
-            fmt::print(stderr, "assize: the earlier run is now in {}\n", earlier->string());
+        if (std::error_code ignored; std::filesystem::exists(folder->earlier(), ignored))
+            fmt::print(stderr, "assize: the earlier run is now in {}\n",
+                       folder->earlier().string());
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
-    if (std::error_code ignored; earlier) std::filesystem::remove_all(*earlier, ignored);
+    remove_runs(folder->earlier());
 
     reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
     ExitCode determinism = ExitCode::kHeld;

@@ -21,10 +21,11 @@
 #include "scenarios/console/build_info.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
-#include "scenarios/console/safe_streams.h"
 #include "scenarios/launch/load_plan.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "sim/quoting.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -68,7 +69,7 @@ sim::Result<void, std::string> write_timelines(RunFolder& folder,
     for (const reports::Timeline& page : pages) {
         text += (text.empty() ? "" : "\n") + reports::to_text(page, {.legend = true});
     }
-    return folder.write(kTimelineTextFile, with_controls_escaped(text));
+    return folder.write(kTimelineTextFile, sim::with_controls_escaped(text));
 }
 
 sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::RunSummary& summary,
@@ -92,7 +93,8 @@ sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::Ru
     if (live_run.is_brief) return folder.write(kVerdictFile, reports::to_verdict_json(summary));
     TRY(write_timelines(folder, summary, live_run.log));
     phases.done("drawing");
-    TRY(folder.write(kReportFile, reports::html_report(summary, live_run.log, plan_text)));
+    TRY(folder.write(kReportFile,
+                     reports::html_report(summary, live_run.log, plan_without_secrets(plan_text))));
     phases.done("report.html");
     return folder.write(kVerdictFile, reports::to_verdict_json(summary));
 }
@@ -172,6 +174,22 @@ ExitCode print_run_error(const Plan& plan, const std::string& path, const RunRes
             fmt::format("{}: nothing ran, because no producer has any records to send", path));
     }
     return code;
+}
+
+sim::Result<RunFolder, std::string> open_run_folder(const std::filesystem::path& wanted,
+                                                    const std::string& plan_text,
+                                                    const RunFolder::Options& options,
+                                                    const CommonOptions& common) {
+    auto folder = RunFolder::create(wanted, plan_text, options);
+    if (!folder || common.quiet) return folder;
+    if (!folder->why_elsewhere().empty())
+        fmt::print(stderr, "assize: {}\n", folder->why_elsewhere());
+    const std::filesystem::path latest = wanted.parent_path() / "latest";
+    if (std::error_code ignored;
+        std::filesystem::exists(latest, ignored) && !std::filesystem::is_symlink(latest, ignored))
+        fmt::print(stderr, "assize: {} is not a link, so it does not lead to this run\n",
+                   latest.string());
+    return folder;
 }
 
 void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& live_run,

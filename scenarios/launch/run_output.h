@@ -51,6 +51,12 @@ private:
     std::int64_t begun_ = 0;
 };
 
+/// Calls RunFolder::create(), and tells the user if the run is not where it usually is.
+sim::Result<RunFolder, std::string> open_run_folder(const std::filesystem::path& wanted,
+                                                    const std::string& plan_text,
+                                                    const RunFolder::Options& options,
+                                                    const CommonOptions& common);
+
 /// Writes the files of a run that has a verdict, and lists them in `summary`. The verdict is
 /// written last, because it marks the folder as complete.
 ///

@@ -46,7 +46,7 @@ sim::Result<reports::RunSummary, std::string> read_summary_in(const std::string&
     const fs::path path(folder);
     TRY(confine_run_folder(path));
     const std::string verdict = (path / "verdict.json").string();
-    const auto text = TRY(os::read_whole_file(verdict));
+    const auto text = TRY(os::read_text_file(verdict));
     auto summary = TRY(reports::read_verdict_json(text, verdict, checkers::list_caveats()));
     return summary;
 }
@@ -67,7 +67,7 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
     reports::EventLog::Origin origin{.file = folder / kTraceFile};
     const std::string path = (folder / kOutlineFile).string();
     if (std::error_code ignored; fs::exists(path, ignored)) {
-        const auto text = TRY(os::read_whole_file(path));
+        const auto text = TRY(os::read_text_file(path));
         auto outline = reports::read_outline_json(text);
         if (!outline) {
             return sim::Failure(
@@ -84,12 +84,12 @@ std::optional<LoadError> reject_unrepeatable_run(const fs::path& folder) {
     if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
         return std::nullopt;
     const std::string verdict = (folder / kVerdictFile).string();
-    const auto summary = reports::read_verdict_json(os::read_whole_file(verdict).value_or(""),
+    const auto summary = reports::read_verdict_json(os::read_text_file(verdict).value_or(""),
                                                     verdict, checkers::list_caveats());
     if (summary && summary->is_replayable()) return std::nullopt;
     return bad_input(fmt::format(
         "{} is a run on a real Kafka that {}, so it cannot be repeated exactly; "
-        "use timeline, log or show to read its events, or run its plan again with: assize run {}",
+        "use timeline or log to read its events, or run its plan again with: assize run {}",
         folder.string(), summary ? "depended on real time" : "did not end with a verdict",
         reports::for_shell(plan.string())));
 }
@@ -102,7 +102,7 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
     return SavedRun{.folder = folder,
                     .summary = std::move(summary),
                     .log = std::move(excerpt.log),
-                    .plan = os::read_whole_file((path / "plan.toml").string()).value_or("")};
+                    .plan = os::read_text_file((path / "plan.toml").string()).value_or("")};
 }
 
 sim::Instant time_zero_of(const std::string& folder) {

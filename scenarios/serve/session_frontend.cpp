@@ -56,6 +56,9 @@ void SessionFrontend::open(const std::filesystem::path& file, const serve::Sessi
     path_ = file;
     file_error_.reset();
     file_ = std::ofstream(file, std::ios::binary);
+    std::error_code ignored;
+    using std::filesystem::perms;
+    std::filesystem::permissions(file, perms::owner_read | perms::owner_write, ignored);
     write(to_bytes(header));
 }
 
@@ -107,8 +110,7 @@ void SessionFrontend::start_command() {
     if (options_.command.empty())
         return say("The cluster is ready. Press Ctrl-C to end the session and see the result.");
     std::error_code error;
-    app_folder_ = std::filesystem::absolute(path_, error).replace_filename("app");
-    std::filesystem::remove_all(app_folder_, error);
+    app_folder_ = std::filesystem::absolute(path_, error).replace_filename(kAppFolder);
     if (!std::filesystem::create_directory(app_folder_, error))
         file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
     open_report(path_.parent_path());

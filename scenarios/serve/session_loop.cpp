@@ -22,6 +22,7 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/format/units.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/serve/app/references.h"
@@ -188,15 +189,16 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
         fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
     if (options_.virtual_time) name = run_name(plan_.scenario, plan_.seed) + "-virtual";
     if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
-    auto folder = RunFolder::create(options_.out, name);
-    if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
     plan_text_ = to_toml(plan_);
-    auto written = folder->write(kPlanFile, plan_text_);
+    // The folder gets the requests of the clients, and the files and logs of their programs.
+    auto folder = open_run_folder(std::filesystem::path(options_.out) / name, plan_text_,
+                                  {.readers = os::Readers::kOwner}, common_);
+    if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
     // Update the `latest` link now, so that it does not point to an older verdict if this session
     // is killed.
-    if (written && steering_.resets() == 0) written = folder->become_latest();
-    if (!written && !os::is_out_of_space(*folder->error()))
-        return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+    if (steering_.resets() == 0 && !folder->become_latest() &&
+        !os::is_out_of_space(*folder->error()))
+        return sim::Failure(print_error(ExitCode::kCannotWrite, *folder->error()));
 
     reproduce_ = "assize replay " + reports::for_shell(folder->path().string()) +
                  policy_options(options_.caveats, options_.strict) + permission_options();
@@ -246,9 +248,7 @@ std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
     if (options_.length) words += " --for " + reports::for_shell(*options_.length);
     if (options_.stuck_after)
         words += " --stuck-after " + reports::for_shell(*options_.stuck_after);
-    words += " --";
-    for (const std::string& each : options_.command) words += " " + reports::for_shell(each);
-    return words;
+    return words + " -- " + command_without_secrets(options_.command, TextKind::kShell);
 }
 
 void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& required,
@@ -339,7 +339,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     if (const auto& failure = session_.command_failure()) {
         result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
     }
-    auto written = folder.write(kPlanFile, plan_text_);
+    auto written = folder.write_plan(plan_text_);
     if (written && !results_.empty()) written = folder.write(kResultsFile, results_);
     if (written) written = folder.become_latest();
     if (!written) result.file_errors.push_back(written.error());

@@ -14,10 +14,10 @@
 #include "scenarios/launch/run_output.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/run/output.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/serve/plan_from_session.h"
 #include "scenarios/serve/plan_with_listeners.h"
-#include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 
 namespace assize::scenarios {
@@ -60,8 +60,7 @@ sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
             LoadError{ExitCode::kNothingRan, "--as-plan: the session has no records"});
     }
     const std::string text = to_toml(made.plan);
-    const auto written = os::OutputFile::create(path).and_then(
-        [&](os::OutputFile&& output) { return output.write(text); });
+    const auto written = write_output(path, OutputKind::kPlan, text);
     if (!written) return sim::Failure(LoadError{ExitCode::kCannotWrite, written.error()});
     const auto plan = TRY(load_plan({.path = path}, text));
     if (common.quiet) return {};
@@ -103,11 +102,6 @@ LoadError needs_standalone_plan(const std::string& plan_path) {
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
                                                const std::string& as_plan, LiveOptions options,
                                                const CommonOptions& common) {
-    if (std::error_code ignored; std::filesystem::equivalent(plan_path, as_plan, ignored)) {
-        return sim::Failure(
-            LoadError{ExitCode::kUsage,
-                      fmt::format("--as-plan: the session needs {}; name another file", as_plan)});
-    }
     const std::string path = beside_plan(plan_path, kSessionFile);
     std::ifstream file(path, std::ios::binary);
     const auto is_whole = verify_session(file, plan_path);

@@ -54,7 +54,7 @@ inline rc::Seq<Plan> shrinks(const Plan& plan, Fixed fixed = Fixed::kNothing) {
 
 /// Reads a scenario file for the generators. Fails the property if the file is not valid.
 inline Scenario scenario_file(const std::string& path) {
-    const auto text = os::read_whole_file(path);
+    const auto text = os::read_text_file(path);
     if (!text) RC_FAIL(text.error());
     const auto scenario = read_scenario(*text, path);
     if (!scenario) RC_FAIL(to_string(scenario.error()));

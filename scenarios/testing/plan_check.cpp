@@ -15,6 +15,7 @@
 #include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/run/output.h"
 #include "scenarios/search/batch/results/hunt_result.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/batch/saved_plan.h"
@@ -23,7 +24,6 @@
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "sim/native/os/cores.h"
 #include "sim/native/os/input_file.h"
-#include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 
 namespace assize::scenarios {
@@ -39,7 +39,8 @@ PlanCheck failed_check(std::string message) {
 /// result.
 std::string explain_by_program(const std::filesystem::path& plan, const PlanCheckOptions& options) {
     std::error_code ignored;
-    std::filesystem::remove(plan.parent_path() / "latest", ignored);
+    const std::filesystem::path latest = plan.parent_path() / "latest";
+    if (std::filesystem::is_symlink(latest, ignored)) std::filesystem::remove(latest, ignored);
     std::vector<std::string> command{options.program, "run",   plan.string(),
                                      "--color=never", "--out", plan.parent_path().string()};
     const auto finished = os::run_and_capture(command, os::StandardError::kDropped);
@@ -53,10 +54,9 @@ std::string explain_by_program(const std::filesystem::path& plan, const PlanChec
 PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
                         const PlanCheckOptions& options) {
     const std::string text = commented_plan(shrunk.plan, shrunk.failure, note);
-    const auto path = std::filesystem::absolute(options.folder) / "failure.toml";
-    if (const auto written = os::write_whole_file(path, text); !written) {
-        return failed_check(fmt::format("{}\n{}", text, written.error()));
-    }
+    const auto saved = save_plan(std::filesystem::absolute(options.folder) / "failure.toml", text);
+    if (!saved) return failed_check(fmt::format("{}\n{}", text, saved.error()));
+    const std::filesystem::path path = *saved;
     const std::string story = explain_by_program(path, options);
     PlanCheck check =
         failed_check(story.empty() ? comment_at_top(text)
@@ -111,7 +111,7 @@ struct TestedFile {
 
 sim::Result<TestedFile, std::string> read_tested_file(const std::string& path) {
     const auto in_words = [](const auto& errors) { return to_string(errors); };
-    const std::string text = TRY(os::read_whole_file(path));
+    const std::string text = TRY(os::read_text_file(path));
     if (is_plan(text)) return TestedFile{TRY(read_plan(text, path).map_error(in_words))};
     const Scenario scenario = TRY(read_scenario(text, path).map_error(in_words));
     return TestedFile{plan_of_single_run(scenario, scenario.seed),

@@ -31,7 +31,7 @@ RUN, SESSION = "out/loss-1", "out/app-1-virtual"
 SHARDS = "out/hunt-1of2", "out/hunt-2of2"
 SURVIVES = "durability.acked-survives"
 FIXED, OPEN = f"{SURVIVES}-a6896869", f"{SURVIVES}-e26a510f"
-DIFFERS, BAD_INPUT, NO_JAVA = 3, 65, 69
+BAD_INPUT, NO_JAVA = 65, 69
 
 
 def violated(verdict: dict) -> set[str]:
@@ -62,15 +62,9 @@ class Format1(unittest.TestCase):
         return json.loads(done.stdout)
 
     def replay(self, run: str, *options) -> dict:
-        """A later model may have other events. The replay must then name the saved version."""
-        done = self.call("replay", run, "--json", *options)
-        self.assertIn(done.returncode, (1, DIFFERS), done.stderr)
-        verdict = json.loads(done.stdout)
-        saved = json.loads((self.folder / run / "verdict.json").read_text())
-        self.assertEqual(done.returncode == DIFFERS, verdict["trace_hash"] != saved["trace_hash"])
-        if done.returncode == DIFFERS:
-            self.assertIn("assize 1.1.0 (eaa24faa2)", done.stderr)
-            self.assertNotIn("cannot be read", done.stderr)
+        """A later version has other events, but the same effects."""
+        verdict = self.json(1, "replay", run, *options)
+        self.assertIn("the saved run used assize 1.1.0 (eaa24faa2)", verdict["notes"][0])
         return verdict
 
     def assert_loses(self, verdict: dict):

@@ -39,6 +39,9 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   set_tests_properties(packages_are_complete PROPERTIES FIXTURES_SETUP packages)
   set_tests_properties(package_installs packages_are_complete PROPERTIES RESOURCE_LOCK manual)
 
+  assize_script_test(pip_installs_from_git SCRIPT pip_test.py LABEL house_slow ARGUMENTS FromGit)
+  set_tests_properties(pip_installs_from_git PROPERTIES TIMEOUT 3600)
+
   add_test(NAME packages_work_in_minimal_roots COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/minimal_roots"
                                                        "${packages}")
   add_test(NAME packages_work_in_the_image COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/image_test.py"
@@ -50,3 +53,4 @@ endif()
 
 assize_script_test(readme_shows_the_package SCRIPT readme_test.py LABEL house)
 assize_script_test(action SCRIPT action_test.py LABEL house)
+assize_script_test(pip_names_missing_packages SCRIPT pip_test.py LABEL house ARGUMENTS Missing)

@@ -1,4 +1,5 @@
 #include "sim/trace.h"
+#include "sim/network/events.h"
 
 #include <gtest/gtest.h>
 
@@ -75,6 +76,17 @@ TEST(Trace, a_wording_is_not_in_the_hash) {
     RunningHash hash;
     event_detail::add(hash, Wording{"$1 crash(es)"});
     EXPECT_EQ(hash.value(), RunningHash().value());
+}
+
+TEST(Trace, the_words_of_a_sentence_and_of_a_description_are_not_in_the_hash) {
+    const auto hash_of = [](const char* words) {
+        RunningHash hash;
+        event_detail::add(hash, Sentence(words));
+        add_fields(RuleInstalled{.rule = RuleId(1), .description = words}, hash);
+        return hash.value();
+    };
+    EXPECT_EQ(hash_of("the disk is full"), hash_of("no space is left"));
+    EXPECT_NE(hash_of("the disk is full"), hash_of(""));
 }
 
 TEST(Trace, every_part_of_an_event_is_in_the_hash) {

@@ -22,8 +22,8 @@ import events
 
 # Functions without state or knowledge of the simulation, for all libraries.
 STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/non_copyable.h", "sim/numbers.h",
-                     "sim/result.h", "sim/running_hash.h", "sim/sentence.h", "sim/spelling.h",
-                     "sim/stable_sort.h", "sim/unicode.h"]
+                     "sim/quoting.h", "sim/result.h", "sim/running_hash.h", "sim/sentence.h",
+                     "sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
 # The types of the events in a trace.
 EVENT_TYPES = ["model/events.h", "model/events/names.h", "sim/events.h", "sim/disk/events.h",
                "sim/network/events.h"]

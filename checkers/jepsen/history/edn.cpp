@@ -11,6 +11,7 @@ namespace assize::checkers {
 namespace {
 
 constexpr int kMaxFormDepth = 100;
+constexpr std::size_t kMaxTokenBytes = 16 << 20;
 
 bool is_space(int character) {
     return character == ' ' || character == ',' || character == '\n' || character == '\t' ||
@@ -155,6 +156,7 @@ bool EdnReader::read_string(SourcePosition place) {
     for (;;) {
         const int character = source_.next();
         if (character == '"') break;
+        if (token_.size() > kMaxTokenBytes) return reject(place, "a string of more than 16 MiB");
         if (character == Source::kEnd) {
             return reject(source_.place(), fmt::format("the file ends within the string at {}:{}",
                                                        place.line, place.column));
@@ -201,7 +203,8 @@ bool EdnReader::read_character(SourcePosition place) {
     source_.next();
     if (source_.peek() == Source::kEnd) return reject(place, "the file ends after '\\'");
     token_.assign(1, static_cast<char>(source_.next()));
-    while (!ends_token(source_.peek())) token_.push_back(static_cast<char>(source_.next()));
+    while (!ends_token(source_.peek()) && token_.size() <= kMaxTokenBytes)
+        token_.push_back(static_cast<char>(source_.next()));
     if (!sim::is_utf8(token_)) return reject(place, "a character that is not UTF-8");
     forms_.add_text(FormKind::kText, token_, place);
     return true;
@@ -209,11 +212,13 @@ bool EdnReader::read_character(SourcePosition place) {
 
 void EdnReader::take_token() {
     token_.clear();
-    while (!ends_token(source_.peek())) token_.push_back(static_cast<char>(source_.next()));
+    while (!ends_token(source_.peek()) && token_.size() <= kMaxTokenBytes)
+        token_.push_back(static_cast<char>(source_.next()));
 }
 
 bool EdnReader::read_token(SourcePosition place) {
     take_token();
+    if (token_.size() > kMaxTokenBytes) return reject(place, "a word of more than 16 MiB");
     if (!sim::is_utf8(token_)) return reject(place, "this is not UTF-8");
     for (const char character : token_) {
         if (static_cast<unsigned char>(character) < 0x20 || character == 0x7f) {

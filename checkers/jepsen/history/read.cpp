@@ -9,6 +9,7 @@ namespace assize::checkers {
 namespace {
 
 constexpr std::string_view kSpace = " \t\r\n,";
+constexpr std::size_t kBytesToDecode = 8;
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 // In JSON, an op map starts with a quoted name. In EDN, the first name is not quoted.
@@ -30,6 +31,9 @@ bool is_json_array(std::string_view text) {
 tl::expected<HistoryFile, ReadError> read_history(std::istream& stream) {
     Source source(stream);
     OperationReader operations;
+    // A history can be too large for the memory, so only its start is decoded here.
+    if (const auto text = sim::text_of_file(source.ahead().substr(0, kBytesToDecode)); !text)
+        return tl::unexpected(ReadError{{}, text.error()});
     if (source.ahead().starts_with(kByteOrderMark)) {
         for (std::size_t i = 0; i < kByteOrderMark.size(); ++i) source.next();
     }

@@ -28,6 +28,11 @@ bool Source::fill() {
     stream_.read(block_.data(), static_cast<std::streamsize>(block_.size()));
     at_ = 0;
     size_ = static_cast<std::size_t>(stream_.gcount());
+    // A CR without an LF also ends a line.
+    const std::string_view bytes(block_.data(), size_);
+    for (std::size_t at = 0; (at = bytes.find('\r', at)) != bytes.npos; ++at) {
+        if ((at + 1 < size_ ? bytes[at + 1] : stream_.peek()) != '\n') block_[at] = '\n';
+    }
     return size_ > 0;
 }
 

@@ -85,21 +85,24 @@ public:
     }
 
 private:
-    /// An old offset expires only while its partition has no owner. In a classic group, that must
-    /// have lasted for offsets.retention.minutes. A member that has lost its partition may have
-    /// been removed long before it noticed, so it does not count as an owner.
+    /// An old offset expires only while no member of the group has a partition of its topic. In a
+    /// classic group, that must have lasted for offsets.retention.minutes. A member that has lost
+    /// its partition may have been removed long before it noticed, so it does not count.
     bool may_have_expired(const CommitRequest& commit, sim::Instant until) const {
         const sim::Duration retention = run_.setup().cluster.offsets_retention;
         if (until - commit.began_at < retention) return false;
         const state::ReadSpans& spans = run_.ledger().read_spans();
+        const std::string_view topic = topic_of(run_.ledger().partition_name(partition_));
         bool is_classic = false;
         const auto expires_in = [&](sim::Instant from, sim::Instant to) {
             return to > from && to - (is_classic ? from : commit.began_at) >= retention;
         };
         sim::Instant owned_until = commit.began_at;
         for (const ReadSpan& each : spans.all()) {
-            if (each.group != group_ || each.partition != partition_ || each.turns.empty() ||
-                each.turns.front().at >= until || each.over_at < commit.began_at)
+            if (each.group != group_ ||
+                topic_of(run_.ledger().partition_name(each.partition)) != topic ||
+                each.turns.empty() || each.turns.front().at >= until ||
+                each.over_at < commit.began_at)
                 continue;
             const ConsumerSetup* member = run_.setup().consumer(spans.reader_name(each.reader));
             if (!member || !member->membership) return true;

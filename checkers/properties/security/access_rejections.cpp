@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+#include "sim/quoting.h"
 #include "sim/unicode.h"
 
 namespace assize::checkers {
@@ -17,14 +18,6 @@ constexpr std::size_t kReasonsKept = 100;
 constexpr std::size_t kLongestText = 500;
 /// The start of a suggested fix. It begins with "if", because access is often denied on purpose.
 constexpr std::string_view kIfIntended = "if this access is intended, run: ";
-
-/// Quotes a name for a shell, unless it needs no quotes.
-std::string shell_word(std::string_view name) {
-    if (name.find_first_of(" *?\"'\\$`;&|<>(){}[]#~!") == name.npos) return std::string(name);
-    std::string word = "'";
-    for (const char each : name) word += each == '\'' ? "'\\''" : std::string(1, each);
-    return word + "'";
-}
 
 /// Returns the options of kafka-acls for an operation on a resource.
 std::string acl_options(model::AclAction operation, model::AclResource type,
@@ -38,7 +31,7 @@ std::string acl_options(model::AclAction operation, model::AclResource type,
             : type == kTransactionalId ? "--transactional-id "
             : type == kUser            ? "--user-principal "
                                        : "--delegation-token ") +
-           (name.empty() ? "NAME" : shell_word(name));
+           (name.empty() ? "NAME" : sim::for_shell(name));
 }
 
 AccessRejection explain_login(const model::LoginFailed& event, std::string_view by) {
@@ -171,7 +164,7 @@ AccessRejection AccessRejections::explain(const model::AccessDecided& payload,
         needed = is_group ? model::AclAction::kRead : model::AclAction::kWrite;
     }
     std::string fix = fmt::format("{}kafka-acls --add --allow-principal {} {}", kIfIntended,
-                                  shell_word(payload.principal),
+                                  sim::for_shell(payload.principal),
                                   acl_options(needed, payload.resource_type, payload.resource));
     bool has_command = !right.allowed;
     if (right.allowed) {
@@ -179,12 +172,13 @@ AccessRejection AccessRejections::explain(const model::AccessDecided& payload,
         fix = "see the guarantee security.authorized, because no change of the ACLs helps";
     } else if (const SecurityLog::Entry* deny = right.acl) {
         why = fmt::format("the ACL \"{}\" denies it", deny->text());
-        fix = fmt::format(
-            "{}kafka-acls --remove --deny-principal {} {}{}{}", kIfIntended,
-            shell_word(deny->principal), acl_options(deny->operation, deny->type, deny->resource),
-            deny->pattern == model::AclPattern::kPrefixed ? " --resource-pattern-type prefixed"
-                                                          : "",
-            deny->host == "*" ? "" : " --deny-host " + shell_word(deny->host));
+        fix = fmt::format("{}kafka-acls --remove --deny-principal {} {}{}{}", kIfIntended,
+                          sim::for_shell(deny->principal),
+                          acl_options(deny->operation, deny->type, deny->resource),
+                          deny->pattern == model::AclPattern::kPrefixed
+                              ? " --resource-pattern-type prefixed"
+                              : "",
+                          deny->host == "*" ? "" : " --deny-host " + sim::for_shell(deny->host));
     } else if (log_.respond(payload, node, INT64_MAX).allowed) {
         why = fmt::format("{} did not have the ACL yet", trace_.name(event.emitter->process));
         fix = "try again, because a new ACL reaches the brokers after its acknowledgement";

@@ -30,4 +30,11 @@ jobs:
         if: always()
         with:
           name: application
-          path: out
+          path: |
+            out/**/report.html
+            out/**/timeline.svg
+            out/**/verdict.json
+            out/**/hunt.html
+            out/**/hunt.json
+            out/**/fault-map.svg
+            out/*.xml

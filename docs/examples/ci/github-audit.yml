@@ -25,4 +25,9 @@ jobs:
         if: always()
         with:
           name: audit
-          path: out
+          path: |
+            out/**/audit.html
+            out/**/audit.json
+            out/**/report.html
+            out/**/timeline.svg
+            out/*.xml

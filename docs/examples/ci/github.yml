@@ -35,7 +35,14 @@ jobs:
         if: always()
         with:
           name: scenarios
-          path: out
+          path: |
+            out/**/report.html
+            out/**/timeline.svg
+            out/**/verdict.json
+            out/**/hunt.html
+            out/**/hunt.json
+            out/**/fault-map.svg
+            out/*.xml
 
   # Every night, four machines run new seeds for an hour. Each machine takes a quarter of the seeds.
   night:
@@ -56,7 +63,9 @@ jobs:
         if: always()
         with:
           name: part-${{ matrix.part }}
-          path: out/hunt
+          path: |
+            out/hunt/hunt.html
+            out/hunt/hunt.json
 
   # This job merges the four shards into one report. It fails if one of the shards failed.
   report:
@@ -77,4 +86,7 @@ jobs:
         if: always()
         with:
           name: night
-          path: out
+          path: |
+            out/merged/hunt.html
+            out/merged/hunt.json
+            out/*.xml

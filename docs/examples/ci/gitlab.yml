@@ -45,7 +45,16 @@ assize-package:
     - mkdir -p out
   artifacts:
     when: always
-    paths: [out]
+    paths:
+      - out/**/report.html
+      - out/**/timeline.svg
+      - out/**/verdict.json
+      - out/**/hunt.html
+      - out/**/hunt.json
+      - out/**/fault-map.svg
+      - out/**/audit.html
+      - out/**/audit.json
+      - out/summary.md
     reports:
       junit: out/*.xml
 

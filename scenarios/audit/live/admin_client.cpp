@@ -213,9 +213,7 @@ DescribedConfig described_config_of(const rd_kafka_ConfigResource_t* resource) {
 /// Fails: a file cannot be read, a store is in JKS format, or librdkafka rejects a key. Errors
 /// never contain secrets.
 sim::Result<void, FileError> apply_command_config(rd_kafka_conf_t& conf, const std::string& path) {
-    const auto text = os::read_whole_file(path);
-    if (!text) return sim::Failure(FileError{.path = "--command-config", .message = text.error()});
-    const auto file = TRY(read_properties(*text, path));
+    const auto file = TRY(read_properties_file(path));
     CommandConfig config(conf, file);
     for (const BrokerFile::Property& each : file.properties) {
         if (const auto done = config.apply(each.key); !done) {

@@ -40,7 +40,8 @@ Container container_of(const ComposeService& service, Reading& reading) {
 /// Reads a file of the host that the service mounts.
 std::optional<InputFile> read_mounted(const ComposeService& service, const std::string& source,
                                       Reading& reading) {
-    return read_beside(*service.with("volumes").file, service["volumes"].line, source, reading);
+    return read_beside(*service.with("volumes").file, service["volumes"].line, source, reading,
+                       Unreadable::kIsMissing);
 }
 
 /// Returns the kind of a service. Any image is a broker if it mounts the server.properties of a

@@ -16,6 +16,7 @@
 #include "scenarios/plan/permissions.h"
 #include "sim/containers.h"
 #include "sim/native/os/input_file.h"
+#include "sim/unicode.h"
 
 namespace assize::scenarios::audit {
 
@@ -33,22 +34,7 @@ const std::array kReaders = {
 const std::array kClusterReaders = {&kComposeReader,   &kStrimziReader, &kKubernetesReader,
                                     &kTerraformReader, &kHelmReader,    &kServerPropertiesReader};
 
-constexpr std::size_t kMaxFileBytes = 64 << 20;
-constexpr std::size_t kMaxYamlBytes = 8 << 20;
-/// The number of lines is limited, because parsing properties takes quadratic time.
-constexpr std::size_t kMaxPropertyLines = 10'000;
-
-/// Reads a file. Stops once it has read more than kMaxFileBytes, because a device or a pipe may
-/// never end.
-sim::Result<std::string, std::string> read_limited(const std::string& path) {
-    auto file = TRY(os::open_input(path));
-    std::string text;
-    std::array<char, 1 << 16> block;
-    while (text.size() <= kMaxFileBytes && file.read(block.data(), block.size()).gcount() > 0) {
-        text.append(block.data(), static_cast<std::size_t>(file.gcount()));
-    }
-    return os::check_all_read(file, path).map([&] { return std::move(text); });
-}
+constexpr std::size_t kMaxLines = 2'000'000;
 
 struct ParsedFile {
     InputFile file;
@@ -57,20 +43,16 @@ struct ParsedFile {
 };
 
 sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
-    if (bytes.size() > kMaxFileBytes) return sim::Failure(std::string("it has more than 64 MiB"));
-    if (bytes.find('\0') != bytes.npos) return sim::Failure(std::string("it is binary, or UTF-16"));
-    if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+    const std::string decoded = TRY(sim::text_of_file(bytes));
     ParsedFile parsed{.file = {.path = path}};
     std::string text;
     // The number of lines like "key: value", minus the number of lines like "key=value".
     std::ptrdiff_t more_colons = 0;
-    while (!bytes.empty()) {
-        if (parsed.file.lines.size() > kMaxFileBytes / 32) {
-            return sim::Failure(std::string("it has too many lines"));
-        }
-        const std::string_view line = bytes.substr(0, bytes.find_first_of("\r\n"));
-        bytes.remove_prefix(line.size());
-        bytes.remove_prefix(bytes.starts_with("\r\n") ? 2 : bytes.empty() ? 0 : 1);
+    for (std::string_view rest = decoded; !rest.empty();) {
+        if (parsed.file.lines.size() == kMaxLines)
+            return sim::Failure(std::string("it has more than 2,000,000 lines"));
+        const std::string_view line = rest.substr(0, rest.find('\n'));
+        rest.remove_prefix(std::min(line.size() + 1, rest.size()));
         text.append(parsed.file.lines.emplace_back(line)) += '\n';
         // Maven replaces placeholders such as "@project.name@" during the build. They are not valid
         // YAML, so mark them as variables instead.
@@ -80,22 +62,18 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         const std::size_t mark = line.find_first_of(":=#");
         if (mark != line.npos && line[mark] != '#') more_colons += line[mark] == ':' ? 1 : -1;
     }
-    if (text.size() <= kMaxYamlBytes) {
-        auto documents = read_yaml(text, path);
-        if (documents)
-            parsed.file.documents = std::move(*documents);
-        else if (more_colons > 0)
-            parsed.syntax_error = documents.error();
-        std::erase_if(parsed.file.documents,
-                      [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
-    }
+    auto documents = read_yaml(text, path);
+    if (documents) parsed.file.documents = std::move(*documents);
+    if (!documents && more_colons > 0) parsed.syntax_error = documents.error();
+    std::erase_if(parsed.file.documents,
+                  [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
     // Do not parse the file as properties if it is nested YAML, or YAML with a syntax error. The
     // properties parser would accept almost any text.
     const bool is_nested = std::ranges::any_of(parsed.file.documents, [](const Yaml& document) {
         return std::ranges::any_of(document.children,
                                    [](const Yaml& each) { return !each.children.empty(); });
     });
-    if (parsed.file.lines.size() <= kMaxPropertyLines && !parsed.syntax_error && !is_nested) {
+    if (!parsed.syntax_error && !is_nested) {
         auto properties = read_properties(text, path);
         if (!properties) {
             parsed.syntax_error = properties.error();
@@ -105,6 +83,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
             parsed.file.properties = std::move(properties->properties);
         }
     }
+    if (auto& error = parsed.syntax_error)
+        error = likely_cause(text, path, error->line).value_or(*error);
     return parsed;
 }
 
@@ -206,7 +186,7 @@ void add_listed_notes(Reading& reading) {
 }
 
 std::optional<InputFile> read_beside(const InputFile& from, int line, const std::string& name,
-                                     Reading& reading) {
+                                     Reading& reading, Unreadable unreadable) {
     const auto path = (std::filesystem::path(from.path).parent_path() / name).lexically_normal();
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
@@ -215,8 +195,9 @@ std::optional<InputFile> read_beside(const InputFile& from, int line, const std:
         return std::nullopt;
     }
     reading.deployment.side_files.insert(path);
-    auto parsed = read_limited(path).and_then(
-        [&](const std::string& text) { return parse_input(path, text); });
+    const auto text = os::read_text_file(path);
+    if (!text && unreadable == Unreadable::kIsError) reading.reject(from.path, line, text.error());
+    auto parsed = text.and_then([&](const std::string& each) { return parse_input(path, each); });
     return parsed ? std::optional(std::move(parsed->file)) : std::nullopt;
 }
 
@@ -225,11 +206,11 @@ sim::Result<Deployment, std::vector<FileError>> read_files(std::span<const std::
     std::vector<FileText> texts;
     std::vector<FileError> errors;
     for (const std::string& path : paths) {
-        auto text = read_limited(path);
+        auto text = os::read_whole_file(path, os::kMaxTextBytes);
         if (text)
             texts.push_back({path, std::move(*text)});
         else
-            errors.push_back({.path = path, .message = text.error()});
+            errors.push_back({.message = text.error()});
     }
     if (!errors.empty()) return sim::Failure(errors);
     return read_texts(std::move(texts), std::move(start));
@@ -244,7 +225,7 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
         if (std::ranges::count(sources, path, &Source::path) > 0) continue;
         auto parsed = parse_input(path, text);
         if (!parsed) {
-            reading.errors.push_back(not_understood(path, 0, parsed.error()));
+            reading.errors.push_back({.path = path, .message = parsed.error()});
             continue;
         }
         if (const auto error = why_infrastructure_code(parsed->file)) {
@@ -262,7 +243,8 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
         // can contain several documents that set the same key on purpose.
         if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
             parsed->file.documents.empty()) {
-            for (const int line : overridden_lines(text)) reading.ignore_overridden(path, line);
+            for (const int line : overridden_lines(*sim::text_of_file(text)))
+                reading.ignore_overridden(path, line);
         }
         parsed->file.source = sources.size();
         sources.push_back({path, (*reader)->format});

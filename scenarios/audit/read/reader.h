@@ -114,11 +114,15 @@ extern const Reader kJavaClientReader;
 /// Turns `ignored_names` and `defaulted_variables` into notes. Called after the last reader.
 void add_listed_notes(Reading& reading);
 
+/// A mounted file may well be binary or large.
+enum class Unreadable : std::uint8_t { kIsError, kIsMissing };
+
 /// Reads a file that `from` refers to, and adds it to Deployment::side_files. `name` is relative to
 /// the folder of `from`. Returns std::nullopt unless the file is a regular text file. Reports
 /// an error at `line` of `from` if the file is outside the Compose project.
 std::optional<InputFile> read_beside(const InputFile& from, int line, const std::string& name,
-                                     Reading& reading);
+                                     Reading& reading,
+                                     Unreadable unreadable = Unreadable::kIsError);
 
 /// Returns the known word of which `word` is probably a misspelling, or an empty string.
 std::string meant_by(std::string_view word, std::span<const std::string_view> known);

@@ -1,8 +1,10 @@
 #include "scenarios/audit/read/yaml.h"
+#include "model/config/key_text.h"
 
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <map>
@@ -138,6 +140,65 @@ private:
     int start_ = -1;  // The offset in the text at which the current document starts.
 };
 
+/// Passes the values of a JSON text to a YamlBuilder. YAML parsers reject some valid JSON.
+class JsonEvents final : public nlohmann::json::json_sax_t {
+public:
+    JsonEvents(const std::string& text, YamlBuilder& builder)
+        : text_(text), stream_(text), builder_(builder) {}
+
+    void parse() { nlohmann::json::sax_parse(stream_, this); }
+
+    bool null() override { return builder_.OnNull(mark(), YAML::NullAnchor), true; }
+    bool boolean(bool value) override { return scalar(value ? "true" : "false"); }
+    bool number_integer(std::int64_t value) override { return scalar(std::to_string(value)); }
+    bool number_unsigned(std::uint64_t value) override { return scalar(std::to_string(value)); }
+    bool number_float(double, const std::string& text) override { return scalar(text); }
+    bool string(std::string& text) override { return scalar(text); }
+    bool key(std::string& text) override { return scalar(text); }
+    bool binary(nlohmann::json::binary_t&) override { return false; }
+    bool start_object(std::size_t) override {
+        return builder_.OnMapStart(mark(), "", YAML::NullAnchor, YAML::EmitterStyle::Flow), true;
+    }
+    bool start_array(std::size_t) override {
+        return builder_.OnSequenceStart(mark(), "", YAML::NullAnchor, YAML::EmitterStyle::Flow),
+               true;
+    }
+    bool end_object() override { return builder_.OnMapEnd(), true; }
+    bool end_array() override { return builder_.OnSequenceEnd(), true; }
+    bool parse_error(std::size_t, const std::string&, const nlohmann::json::exception&) override {
+        throw YAML::ParserException(mark(), "unexpected character");
+    }
+
+private:
+    bool scalar(const std::string& text) {
+        return builder_.OnScalar(mark(), "", YAML::NullAnchor, text), true;
+    }
+
+    /// Returns the position of the last character that the parser has read.
+    YAML::Mark mark() {
+        const std::streamoff read = stream_.rdbuf()->pubseekoff(0, std::ios::cur, std::ios::in);
+        for (; mark_.pos + 1 < read; ++mark_.pos) {
+            const bool ends_line = text_[static_cast<std::size_t>(mark_.pos)] == '\n';
+            mark_.line += ends_line ? 1 : 0;
+            mark_.column = ends_line ? 0 : mark_.column + 1;
+        }
+        return mark_;
+    }
+
+    const std::string& text_;
+    std::istringstream stream_;
+    YamlBuilder& builder_;
+    YAML::Mark mark_;
+};
+
+/// Returns true if the line of an error is indented with a tab, which YAML forbids.
+bool has_tab_at(const std::string& text, int line) {
+    std::istringstream lines(text);
+    std::string each;
+    while (line-- >= 0) std::getline(lines, each);
+    return each.find('\t') < each.find_first_not_of(" \t");
+}
+
 }  // namespace
 
 const Yaml& Yaml::operator[](std::string_view name) const {
@@ -155,16 +216,23 @@ std::string Yaml::items(std::string_view separator) const {
 
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
                                                     const std::string& path) {
-    std::istringstream stream(text);
+    constexpr std::size_t kMaxYamlBytes = 8 << 20;
+    const bool is_json =
+        model::config::lowered(path).ends_with(".json") || nlohmann::json::accept(text);
+    if (!is_json && text.size() > kMaxYamlBytes)
+        return sim::Failure(FileError{path, 0, 0, "the YAML text has more than 8 MiB"});
     YamlBuilder builder;
     try {
-        YAML::Parser parser(stream);
-        while (parser.HandleNextDocument(builder)) {
-        }
+        std::istringstream stream(is_json ? "" : text);
+        if (is_json) JsonEvents(text, builder).parse();
+        for (YAML::Parser parser(stream); parser.HandleNextDocument(builder);) continue;
     } catch (const YAML::Exception& error) {
         // Cut the parser's message at its colon, because the rest quotes the file.
+        std::string why = error.msg.substr(0, error.msg.find(':'));
+        if (!is_json && has_tab_at(text, error.mark.line))
+            why = "a tab indents this line; use spaces";
         return sim::Failure(FileError{path, error.mark.line + 1, error.mark.column + 1,
-                                      "invalid YAML: " + error.msg.substr(0, error.msg.find(':'))});
+                                      (is_json ? "invalid JSON: " : "invalid YAML: ") + why});
     }
     return builder.take_documents();
 }

@@ -38,7 +38,7 @@ struct Yaml {
     std::string items(std::string_view separator) const;
 };
 
-/// Parses a YAML text, and returns its non-empty documents.
+/// Parses a text in YAML or JSON, and returns its non-empty documents.
 /// Fails: the syntax is invalid, or there are too many nodes after aliases are expanded. The error
 /// never quotes the file.
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,

@@ -5,6 +5,7 @@
 
 #include "scenarios/audit/report/audit_words.h"
 #include "scenarios/plan/format/plan_file.h"
+#include "scenarios/run/output.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/shrink/shrink.h"
 #include "scenarios/search/batch/workers/run_plans.h"
@@ -43,12 +44,12 @@ void forbid(const std::vector<ImpactKind>& impacts, Plan& plan) {
 
 }  // namespace
 
-sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
-                                          AuditResult& result) {
-    const auto written = os::write_whole_file(path, to_toml(plan));
+sim::Result<std::string, std::string> write_plan(const std::string& path, const Plan& plan,
+                                                 AuditResult& result) {
+    auto written = save_plan(path, to_toml(plan));
     if (written || !os::is_out_of_space(written.error())) return written;
     result.file_error = written.error();
-    return {};
+    return path;
 }
 
 Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::path folder,
@@ -104,10 +105,10 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
         }
     }
 
-    const std::filesystem::path run = folder_ / run_name(plan.scenario, plan.seed);
-    const std::string path = run.string() + ".toml";
     forbid(example.impacts, plan);
-    TRY(write_plan(path, plan, result_));
+    const std::filesystem::path usual = folder_ / run_name(plan.scenario, plan.seed);
+    const std::filesystem::path run = RunFolder::place_for(usual, to_toml(plan));
+    const std::string path = TRY(write_plan(usual.string() + ".toml", plan, result_));
     std::map<ImpactKind, Cell*> cells;
     for (const ImpactKind impact : example.impacts) {
         Cell& cell = result_.rows[example.job.row].cells[impact];

@@ -17,9 +17,9 @@
 
 namespace assize::scenarios::audit {
 
-/// Writes a plan file. A full disk does not cause a failure, but sets AuditResult::file_error.
-sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
-                                          AuditResult& result);
+/// Calls save_plan(). A full disk does not cause a failure, but sets AuditResult::file_error.
+sim::Result<std::string, std::string> write_plan(const std::string& path, const Plan& plan,
+                                                 AuditResult& result);
 
 /// Creates an example for each cell that has an impact. An example consists of a shrunk plan and
 /// the folder that `assize run` writes for this plan. Cells that choose the same run share an

@@ -161,7 +161,8 @@ sim::Result<void, std::string> Auditor::list_bugs() {
                 met.fault = fault;
                 met.runs = 1;
                 met.plan = (options_.folder / fmt::format("{}-{}.toml", fault, name)).string();
-                TRY(write_plan(met.plan, runs_.plan({RowRuns::kUnchanged, row, run}), result_));
+                met.plan =
+                    TRY(write_plan(met.plan, runs_.plan({RowRuns::kUnchanged, row, run}), result_));
                 bugs.push_back(std::move(met));
             }
         }
@@ -203,8 +204,8 @@ sim::Result<AuditResult, std::string> Auditor::go() {
     fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
     if (const auto& broken = runs_.broken()) {
         result_.broken_run = runs_.find(*broken)->broken;
-        result_.broken_run->plan = (options_.folder / "internal-error.toml").string();
-        TRY(write_plan(result_.broken_run->plan, runs_.plan(*broken), result_));
+        result_.broken_run->plan =
+            TRY(write_plan(options_.folder / "internal-error.toml", runs_.plan(*broken), result_));
     }
     result_.is_completed = !options_.interrupted || !options_.interrupted();
     return std::move(result_);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string_view>
@@ -11,11 +12,14 @@
 
 #include "checkers/jepsen/check.h"
 #include "checkers/jepsen/history/read.h"
+#include "model/config/key_text.h"
 #include "reports/document/document.h"
 #include "reports/words/sentences.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
+#include "scenarios/plan/format/java_properties.h"
 #include "sim/native/os/input_file.h"
+#include "sim/unicode.h"
 
 namespace assize::scenarios {
 namespace {
@@ -214,21 +218,35 @@ void print_history_json(const HistoryReport& report) {
     print_json(document);
 }
 
-// Parses a file with `read`. An error message includes the file name and the position.
-template <class Read>
-auto read_file(const std::string& path, const Read& read)
-    -> tl::expected<typename decltype(read(std::declval<std::istream&>()))::value_type,
-                    std::string> {
-    auto file = os::open_input(path);
-    if (!file) return tl::unexpected(file.error());
-    auto result = read(*file);
-    if (!result) {
-        const checkers::ReadError& error = result.error();
-        return tl::unexpected(
-            fmt::format("{}:{}:{}: {}", path, error.place.line, error.place.column, error.what));
-    }
-    if (const auto all = os::check_all_read(*file, path); !all) return tl::unexpected(all.error());
-    return std::move(*result);
+std::string in_words(const std::string& path, const checkers::ReadError& error) {
+    return fmt::format("{}:{}:{}: {}", path, error.place.line, error.place.column, error.what);
+}
+
+sim::Result<checkers::KafkaContract, std::string> read_contract(const std::string& path) {
+    const auto file = read_properties_file(path);
+    if (!file) return sim::Failure(to_string(file.error()));
+    std::vector<checkers::ContractSetting> settings;
+    for (const auto& [key, value, line] : file->properties)
+        settings.push_back(
+            {key, std::string(model::config::trimmed(value)), {static_cast<std::uint32_t>(line)}});
+    return contract_of(settings).map_error(
+        [&](const auto& error) { return in_words(path, error); });
+}
+
+sim::Result<checkers::HistoryFile, std::string> read_history_file(const std::string& path) {
+    constexpr std::uintmax_t kMaxBytes = std::uintmax_t{16} << 30U;
+    auto file = TRY(os::open_input(path));
+    std::error_code is_pipe;
+    if (std::filesystem::file_size(path, is_pipe) > kMaxBytes && !is_pipe)
+        return sim::Failure(path + ": it has more than 16 GiB");
+    auto history = checkers::read_history(file);
+    if (history) return os::check_all_read(file, path).map([&] { return std::move(*history); });
+    std::string start(4096, '\n');
+    file.clear();
+    file.seekg(0).read(start.data(), std::ssize(start));
+    const auto cause = likely_cause(sim::text_of_file(start).value_or(""), path,
+                                    static_cast<int>(history.error().place.line));
+    return sim::Failure(cause ? to_string(*cause) : in_words(path, history.error()));
 }
 
 ExitCode exit_code_of_check(checkers::Validity validity) {
@@ -247,11 +265,11 @@ ExitCode run_check(const CheckOptions& options, const CommonOptions& common) {
         .ww_deps = options.ww_deps ? checkers::WwDeps::kYes : checkers::WwDeps::kNo,
     };
     if (!options.contract.empty()) {
-        const auto contract = read_file(options.contract, checkers::read_contract);
+        const auto contract = read_contract(options.contract);
         if (!contract) return print_error(ExitCode::kBadInput, contract.error());
         setting.contract = *contract;
     }
-    const auto file = read_file(options.history, checkers::read_history);
+    const auto file = read_history_file(options.history);
     if (!file) return print_error(ExitCode::kBadInput, file.error());
 
     const checkers::HistoryVerdict verdict = checkers::check_history(file->history, setting);

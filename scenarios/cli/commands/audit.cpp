@@ -43,7 +43,9 @@ void add_audit(Command& command) {
         "LIST");
     add_caveat_policy(command, options.caveats);
     add("--out", options.out, "The folder for the results (default: out/audit-FILE)", "DIR");
+    command.outputs["--junit"] = OutputKind::kJunit;
     add("--junit", options.junit, "Also write the results as JUnit XML", "FILE");
+    command.outputs["--emit-scenario"] = OutputKind::kScenario;
     add("--emit-scenario", options.emit_scenario,
         "Write the cluster as a scenario file. Add --runs 0 to skip the audit", "FILE");
 }

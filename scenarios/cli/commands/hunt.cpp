@@ -93,8 +93,9 @@ void add_hunt(Command& command) {
         "Try the failures in DIR first, and save new ones there instead of in OUT/corpus", "DIR");
     add("--new-to", options.new_to, "Save new failures in this folder instead of the corpus",
         "DIR");
+    command.outputs["--junit"] = OutputKind::kJunit;
     add("--junit", options.junit, "Write the result as JUnit XML", "FILE");
-    add("--bug,--variant", options.bug, "Plant a bug in the model (see assize list bugs)", "NAME");
+    add("--bug", options.bug, "Plant a bug in the model (see assize list bugs)", "NAME");
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
     command.flag("--virtual-time", options.virtual_time,

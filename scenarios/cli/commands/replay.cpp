@@ -8,9 +8,11 @@ void add_replay(Command& command) {
         command.define("replay", run_replay,
                        "Repeat an earlier run exactly, and verify that every event is the same");
     command.footer("Example:\n  assize replay out/latest");
+    command.outputs["--as-plan"] = OutputKind::kPlan;
     command.option("--as-plan", "FILE", options.as_plan,
                    "For a session of assize serve, also write a plan in which simulated clients "
                    "replace the real ones");
+    command.outputs["--history"] = OutputKind::kHistory;
     command.option("--history", "FILE", options.history,
                    "Write the operations of the clients to FILE, in the format of history.jsonl "
                    "and without a size limit");

@@ -9,6 +9,7 @@ void add_shrink(Command& command) {
                                    "Reduce a failing run to the smallest plan that still fails");
     command.required("run", "RUN|PLAN", options.path,
                      "The folder of a run, such as out/latest, or a plan");
+    command.outputs["--out"] = OutputKind::kPlan;
     command.option("-o,--out", "FILE", options.out,
                    "Write the plan to this file (default: beside the original)");
     add_jobs(command, options.workers, "Parallel runs (default: one per core)");

@@ -7,6 +7,7 @@ void add_timeline(Command& command) {
     auto& options = command.define("timeline", run_timeline,
                                    "Draw the timeline of a run, as text or as a picture");
     command.required("run", "RUN", options.run, "The folder of the run: out/latest");
+    command.outputs["--out"] = OutputKind::kTimeline;
     command.repeatable("-o,--out", "FILE", options.outputs,
                        "Output file (default: standard output): " + timeline_suffixes());
     command.repeatable(

@@ -1,6 +1,7 @@
 #include "scenarios/cli/inspect/replay.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -74,10 +75,9 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
     return load_plan({.path = saved.plan_path});
 }
 
-/// Returns a line for each entry in which two fingerprints differ.
-std::string changed_inputs(const std::map<std::string, std::string>& before,
-                           const std::map<std::string, std::string>& now) {
-    if (before.empty()) return "\n  the saved run has no fingerprint of its environment";
+/// Returns three lines for each entry in which the maps differ.
+std::string changed_entries(const std::map<std::string, std::string>& before,
+                            const std::map<std::string, std::string>& now, const char* prefix) {
     std::map<std::string, std::string> all = before;
     all.insert(now.begin(), now.end());
     std::string lines;
@@ -85,11 +85,55 @@ std::string changed_inputs(const std::map<std::string, std::string>& before,
         const std::string old_value = sim::value_or(before, each.first, std::string("missing")),
                           new_value = sim::value_or(now, each.first, std::string("missing"));
         if (old_value != new_value)
-            lines += fmt::format("\n  the input {} has changed\n    before  {}\n    now     {}",
+            lines += fmt::format("\n  {}{} has changed\n    before  {}\n    now     {}", prefix,
                                  each.first, old_value, new_value);
     }
+    return lines;
+}
+
+std::string changed_inputs(const std::map<std::string, std::string>& before,
+                           const std::map<std::string, std::string>& now) {
+    if (before.empty()) return "\n  the saved run has no fingerprint of its environment";
+    const std::string lines = changed_entries(before, now, "the input ");
     return lines.empty() ? "\n  the JDK, the jars and the machine have the same fingerprint"
                          : lines;
+}
+
+/// Returns a sentence if another version of Assize has made the saved run, or an empty string.
+std::string change_of_version(const reports::RunSummary& saved, const reports::RunSummary& now) {
+    if (saved.git == now.git && saved.version == now.version) return "";
+    return fmt::format(
+        "the version has changed: the saved run used assize {} ({}), and the replay used {} ({})",
+        saved.version, saved.git, now.version, now.git);
+}
+
+/// Returns the effects of a run and its accounts of records, each with its name.
+std::map<std::string, std::string> results_of(const checkers::Verdict& verdict) {
+    const checkers::RunImpact& all = verdict.run_impact;
+    std::map<std::string, std::string> results{
+        {"the list of effects", fmt::format("[{}]", fmt::join(effects_of(verdict), ", "))},
+        {"the account of records",
+         fmt::format("{} acknowledged, {} lost, {} duplicated, {} reordered, {} skipped",
+                     all.acknowledged, all.lost, all.repeated, all.reordered, all.skipped)}};
+    for (const checkers::ReaderAccount& each : verdict.readers) {
+        std::string& text =
+            results[fmt::format("the account of {} for {}", each.reader, each.topic)];
+        for (std::size_t i = 0; i < each.records.size(); ++i)
+            text += fmt::format("{} {}, ", each.records[i],
+                                to_string(static_cast<checkers::RecordClass>(i)));
+        text += fmt::format("{} repeated", each.repeated);
+    }
+    return results;
+}
+
+/// Another version may have other events, so it need only have the same results. Returns true, and
+/// adds a note, if that is the case.
+bool accept_other_version(const reports::RunSummary& saved, reports::RunSummary& now) {
+    const std::string change = change_of_version(saved, now);
+    if (change.empty() || results_of(saved.verdict) != results_of(now.verdict)) return false;
+    now.notes.insert(now.notes.begin(),
+                     change + ". The effects and the accounts of records are the same");
+    return true;
 }
 
 /// Describes how the replay differs from the saved run.
@@ -98,9 +142,9 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
     std::string what = fmt::format(
         "the replay differs from the saved run (trace hash {} before, {} now)",
         reports::hash_text(saved.summary->trace_hash), reports::hash_text(now.trace_hash));
-    if (saved.summary->git != now.git || saved.summary->version != now.version) {
-        what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
-                            saved.summary->version, saved.summary->git, now.version, now.git);
+    if (const std::string change = change_of_version(*saved.summary, now); !change.empty()) {
+        what += "; " + change +
+                changed_entries(results_of(saved.summary->verdict), results_of(now.verdict), "");
     }
     if (saved.summary->target && now.target)
         what += changed_inputs(saved.summary->target->environment, now.target->environment);
@@ -174,8 +218,9 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
     if (saved->summary && is_same && summary.is_replayable())
         summary.determinism = reports::Determinism::kChecked;
-    if (!is_same) summary.exit_code.reset();
-    if (!is_same && summary.target) summary.target->is_replayable = false;
+    const bool agrees = is_same || accept_other_version(*saved->summary, summary);
+    if (!agrees) summary.exit_code.reset();
+    if (!agrees && summary.target) summary.target->is_replayable = false;
     if (saved->summary && is_same) {
         copy_experiments(*saved->summary, summary);
     } else if (!is_served) {
@@ -189,11 +234,11 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     // If a limit stopped either run early, different trace hashes do not indicate non-determinism.
     const bool is_partial =
         again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
-    if (!is_same && is_partial) {
+    if (!agrees && is_partial) {
         print_error(ExitCode::kUndecided,
                     "the traces were not compared, because a limit stopped one of the runs");
     }
-    if (is_same || is_partial) return exit_code_of(again.result);
+    if (agrees || is_partial) return exit_code_of(again.result);
     return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again));
 }
 

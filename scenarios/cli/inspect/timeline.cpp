@@ -22,13 +22,14 @@
 #include "scenarios/cli/inspect/events.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
-#include "scenarios/console/safe_streams.h"
 #include "scenarios/launch/saved_run.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
-#include "sim/native/os/output_file.h"
+#include "scenarios/run/output.h"
 #include "sim/native/os/subprocess.h"
 #include "sim/numbers.h"
+#include "sim/quoting.h"
 
 namespace assize::scenarios {
 namespace {
@@ -54,10 +55,9 @@ std::string page_path(const std::string& path, const reports::Timeline& page) {
 }
 
 /// Writes a file, and appends its path to `written`.
-sim::Result<void, std::string> write_output(const std::string& path, std::string_view content,
-                                            std::vector<std::string>& written) {
-    TRY(os::OutputFile::create(path).and_then(
-        [&](os::OutputFile&& file) { return file.write(content); }));
+sim::Result<void, std::string> write_timeline(const std::string& path, std::string_view content,
+                                              std::vector<std::string>& written) {
+    TRY(write_output(path, OutputKind::kTimeline, content));
     written.push_back(path);
     return {};
 }
@@ -79,7 +79,7 @@ std::string pages_as_text(const std::vector<reports::Timeline>& pages,
         these.legend = options.legend && page.page == page.pages;
         text += reports::to_text(page, these);
     }
-    return with_controls_escaped(text);
+    return sim::with_controls_escaped(text);
 }
 
 /// Writes the pages in the format that the suffix of `path` selects. A picture with several pages
@@ -89,18 +89,20 @@ sim::Result<void, std::string> write_pages(const std::string& path, const SavedR
                                            const reports::TextOptions& text,
                                            std::vector<std::string>& written) {
     const Format format = timeline_format_of(path).value_or(Format::kText);
-    if (format == Format::kText) return write_output(path, pages_as_text(pages, text), written);
+    if (format == Format::kText) return write_timeline(path, pages_as_text(pages, text), written);
     if (format == Format::kHtml)
-        return write_output(path, reports::html_report(run.summary, run.log, run.plan), written);
+        return write_timeline(
+            path, reports::html_report(run.summary, run.log, plan_without_secrets(run.plan)),
+            written);
     for (const reports::Timeline& page : pages) {
         const std::string name = page_path(path, page);
         if (format == Format::kMermaid) {
-            TRY(write_output(name, reports::to_mermaid(page), written));
+            TRY(write_timeline(name, reports::to_mermaid(page), written));
             continue;
         }
         const auto drawn = reports::draw(page, *reports::picture_format_of(path));
         if (!drawn) return sim::Failure(fmt::format("cannot write {}: {}", name, drawn.error()));
-        TRY(write_output(name, drawn->bytes, written));
+        TRY(write_timeline(name, drawn->bytes, written));
     }
     return {};
 }
@@ -261,13 +263,11 @@ ExitCode draw_story(const TimelineRequest& request, const CommonOptions& common)
         const auto drawn = reports::draw(reports::story_picture(run->summary, run->log),
                                          *reports::picture_format_of(path));
         if (!drawn) return print_error(ExitCode::kCannotWrite, path + ": " + drawn.error());
-        const auto done = write_output(path, drawn->bytes, written);
+        const auto done = write_timeline(path, drawn->bytes, written);
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
-        // Also print the JSON members of the message diagram. That diagram used to be the default
-        // view, and scripts still read its members.
-        Json json = json_of(reports::make_timelines(run->log, run->summary.verdict), written);
+        Json json{{"title", story.headline.line()}, {"files", written}, {"steps", Json::array()}};
         for (const reports::StoryStep& step : story.steps)
             json["steps"].push_back({{"at_ns", step.at_ns}, {"sentence", step.sentence}});
         print_json(json);
@@ -292,7 +292,7 @@ ExitCode draw_causes(const TimelineRequest& request, const CommonOptions& common
     for (const std::string& path : request.outputs) {
         const auto drawn = reports::draw_dot(dot, *reports::picture_format_of(path));
         if (!drawn) return print_error(ExitCode::kCannotWrite, path + ": " + drawn.error());
-        const auto done = write_output(path, drawn->bytes, written);
+        const auto done = write_timeline(path, drawn->bytes, written);
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
@@ -325,8 +325,7 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
         return request.view == "story" ? draw_story(request, common) : draw_causes(request, common);
     }
     if (request.view.empty() && !mismatch) return draw_story(request, common);
-    // "sequence" is the earlier name of the message diagram.
-    if (!request.view.empty() && request.view != "messages" && request.view != "sequence") {
+    if (!request.view.empty() && request.view != "messages") {
         return print_error(
             ExitCode::kUsage,
             fmt::format("--view is '{}'; use story, messages or causes", request.view));

@@ -10,6 +10,7 @@
 #include "model/rpc/resolve.h"
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/nodes/settings.h"
+#include "scenarios/plan/format/java_properties.h"
 #include "sim/native/os/output_file.h"
 #include "sim/running_hash.h"
 

@@ -14,6 +14,7 @@
 #include "scenarios/kafka/nodes/java.h"
 #include "scenarios/kafka/nodes/remote_store.h"
 #include "scenarios/kafka/nodes/settings.h"
+#include "scenarios/plan/format/java_properties.h"
 #include "scenarios/plan/kafka_release.h"
 #include "sim/invariant.h"
 #include "sim/native/os/input_file.h"

@@ -53,16 +53,6 @@ void set_listeners(model::config::Settings& file, const model::NodeConfig& node,
     if (node.is_controller()) add("CONTROLLER", Service::kController);
 }
 
-std::string escaped_for_properties(std::string_view text, std::string_view special) {
-    std::string escaped;
-    for (const char c : text) {
-        if (c == '\\' || special.find(c) != special.npos) escaped += '\\';
-        escaped += static_cast<unsigned char>(c) < 32 ? fmt::format("\\u{:04x}", int{c})
-                                                      : std::string(1, c);
-    }
-    return escaped;
-}
-
 }  // namespace
 
 std::vector<std::string> rejected_settings(const model::ClusterConfig& cluster) {
@@ -164,15 +154,6 @@ model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, 
             addresses.port(Service::kZooKeeperElection));
     }
     return file;
-}
-
-std::string properties_text(const model::config::Settings& settings) {
-    std::string text;
-    for (const auto& [key, value] : settings) {
-        text +=
-            escaped_for_properties(key, " =:#!") + "=" + escaped_for_properties(value, " ") + "\n";
-    }
-    return text;
 }
 
 }  // namespace assize::scenarios::real

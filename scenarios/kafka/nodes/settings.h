@@ -33,9 +33,6 @@ model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
 model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, std::int32_t server,
                                            const Addresses& addresses);
 
-/// Returns the text that java.util.Properties reads as exactly these settings.
-std::string properties_text(const model::config::Settings& settings);
-
 /// The source of metadata for a node of a migrating cluster (KIP-866).
 enum class MetadataMode : std::uint8_t { kZooKeeper, kMigrating, kKraft };
 

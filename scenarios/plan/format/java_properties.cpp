@@ -9,6 +9,7 @@
 
 #include "model/config/key_definitions.h"
 #include "model/config/unsupported.h"
+#include "sim/native/os/input_file.h"
 #include "sim/numbers.h"
 #include "sim/unicode.h"
 
@@ -16,6 +17,8 @@ namespace assize::scenarios {
 
 namespace {
 
+/// The time to read properties is quadratic in their number.
+constexpr int kMaxProperties = 10'000;
 constexpr std::string_view kBlanks = " \t\f";
 
 /// A line together with its continuation lines. Leading whitespace is removed from each line.
@@ -133,16 +136,27 @@ std::pair<std::string_view, std::string_view> split(std::string_view line) {
     return {key, value};
 }
 
+std::string escaped_for_properties(std::string_view text, std::u16string_view special) {
+    std::string escaped;
+    for (const char16_t unit : sim::to_utf16(text)) {
+        if (unit == '\\' || special.find(unit) != special.npos) escaped += '\\';
+        escaped += unit < ' ' || unit > '~' ? fmt::format("\\u{:04x}", int{unit})
+                                            : std::string(1, static_cast<char>(unit));
+    }
+    return escaped;
+}
+
 }  // namespace
 
 sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path) {
     BrokerFile file{.path = std::string(path)};
     Lines lines(text);
-    while (const auto line = lines.next()) {
+    for (int count = 1; const auto line = lines.next(); ++count) {
         const auto fail = [&](std::string message) {
             return sim::Failure(FileError{.path = fmt::format("{}:{}", path, line->number),
                                           .message = std::move(message)});
         };
+        if (count > kMaxProperties) return fail("the file has more than 10,000 properties");
         const auto [raw_key, raw_value] = split(line->text);
         if (raw_key.empty()) return fail("expected key=value, found no key");
         auto key = unescaped(raw_key);
@@ -160,6 +174,25 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
     return file;
 }
 
+sim::Result<BrokerFile, FileError> read_properties_file(const std::string& path) {
+    const auto text = os::read_text_file(path);
+    if (!text) return sim::Failure(FileError{.message = text.error()});
+    auto file = TRY(read_properties(*text, path));
+    const auto line = line_of_other_format(*text);
+    if (!line) return file;
+    return sim::Failure(
+        likely_cause(*text, path, *line).value_or(FileError{path, *line, 1, "expected key=value"}));
+}
+
+std::string properties_text(const model::config::Settings& settings) {
+    std::string text;
+    for (const auto& [key, value] : settings) {
+        text += escaped_for_properties(key, u" =:#!") + (value.starts_with(' ') ? "=\\" : "=") +
+                escaped_for_properties(value, u"") + "\n";
+    }
+    return text;
+}
+
 std::optional<int> line_of_other_format(std::string_view text) {
     using model::config::Scope;
     Lines lines(text);
@@ -175,7 +208,8 @@ std::optional<int> line_of_other_format(std::string_view text) {
         const bool opens_block = value.empty() ? separator == ':'
                                                : value.starts_with("<<") || value.ends_with('{') ||
                                                      value.ends_with('[') || value.ends_with('(');
-        if (is_phrase || key.find_first_of("-{}[]<>()$`\"'") == 0 ||
+        const bool is_prompt = key.find('@') != key.npos && separator == ':';
+        if (is_phrase || is_prompt || key.find_first_of("-{}[]<>()$`\"'") == 0 ||
             (opens_block && key.find('.') == key.npos)) {
             return line->number;
         }
@@ -215,7 +249,10 @@ sim::Result<BrokerFile, FileError> read_server_properties(std::string_view text,
     };
     auto file = read_properties(text, path);
     if (!file || file->properties.empty()) return file;
-    if (const auto line = line_of_other_format(text)) return reject(*line, "another format");
+    if (const auto line = line_of_other_format(text)) {
+        const FileError error = reject(*line, "another format").value();
+        return sim::Failure(likely_cause(text, path, *line).value_or(error));
+    }
     int of_brokers = 0;
     int of_clients = 0;
     for (const auto& [key, value, line] : file->properties) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/config/values.h"
 #include "scenarios/plan/format/file_error.h"
 #include "sim/result.h"
 
@@ -28,8 +29,15 @@ struct BrokerFile {
 /// whitespace. A trailing backslash continues a line. The escapes are \t \n \r \f and \uXXXX, and
 /// the encoding is ISO 8859-1. If a key is repeated, its last value is used.
 /// Source: java.util.Properties.load(InputStream), which Kafka uses.
-/// Departs: A line without a key is an error.
+/// Departs: A line without a key is an error, and so are more than 10,000 properties.
 sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path);
+
+/// Reads a file of the user with read_properties().
+/// Fails: The file cannot be read, or has a line of another format.
+sim::Result<BrokerFile, FileError> read_properties_file(const std::string& path);
+
+/// Returns the text that java.util.Properties reads as exactly these settings.
+std::string properties_text(const model::config::Settings& settings);
 
 /// Like read_properties(), but also checks that the file is a broker configuration, because Java
 /// accepts almost any text as properties.

@@ -12,6 +12,7 @@
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
 #include "scenarios/plan/format/toml_text.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
 #include "sim/numbers.h"
 
@@ -29,15 +30,16 @@ std::size_t find_outside_quotes(std::string_view text, char wanted, std::size_t 
     return std::string_view::npos;
 }
 
-// Splits a key at its dots. Returns std::nullopt if any part is empty.
+// Splits a key at its dots. Returns std::nullopt if any part is empty, or if there are too many.
 std::optional<std::vector<std::string>> path_of(std::string_view key) {
+    constexpr std::size_t kMaxParts = 100;
     std::vector<std::string> path;
     std::size_t begin = 0;
     while (true) {
         const std::size_t end = find_outside_quotes(key, '.', begin);
         std::string name(key.substr(begin, end == std::string_view::npos ? end : end - begin));
         std::erase(name, '"');
-        if (name.empty()) return std::nullopt;
+        if (name.empty() || path.size() == kMaxParts) return std::nullopt;
         path.push_back(std::move(name));
         if (end == std::string_view::npos) return path;
         begin = end + 1;
@@ -134,7 +136,8 @@ bool is_password(std::string_view path) {
     const bool may_be_secret =
         concerns_kafka
             ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret", "token",
-                                             "keystore", "truststore", ".user_"},
+                                             "keystore", "truststore", ".user_", "auth.",
+                                             "credential", "api.key", "access.key"},
                                   has)
             : has(".user.") && path.substr(path.rfind('.')).starts_with(".p");
     while (true) {
@@ -170,6 +173,10 @@ bool hide_passwords_at(const std::string& path, Value& value, Secrets& secrets) 
     } else if (is_password(path)) {
         value.is = hidden_text(path, setting_text(value).value_or(""), secrets);
         found = true;
+    } else if (value.text() && path.find("config.") != path.npos) {
+        std::string shown = without_secrets(*value.text(), TextKind::kSetting);
+        found = shown != *value.text();
+        value.is = std::move(shown);
     }
     return found;
 }
@@ -277,7 +284,8 @@ void hide_passwords(Value& file, Secrets& secrets) {
 
 std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets) {
     const std::string path = fmt::format(".config.{}", key);
-    return is_password(path) ? hidden_text(path, value, secrets) : value;
+    return is_password(path) ? hidden_text(path, value, secrets)
+                             : without_secrets(value, TextKind::kSetting);
 }
 
 std::string without_passwords(const std::string& setting, Secrets& secrets) {

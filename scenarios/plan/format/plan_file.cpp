@@ -7,6 +7,7 @@
 #include "scenarios/plan/format/tables.h"
 #include "scenarios/plan/format/toml_text.h"
 #include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/plan/hidden_text.h"
 
 namespace assize::scenarios {
 
@@ -143,6 +144,17 @@ format::Table without_defaults(const Scenario& scenario) {
     return table;
 }
 
+void hide_in_commands(std::string_view key, format::Value& value) {
+    if (format::Table* table = value.table()) {
+        for (format::Entry& each : table->entries) hide_in_commands(each.key, each.value);
+    } else if (auto* array = std::get_if<format::Array>(&value.is)) {
+        for (format::Value& each : *array) hide_in_commands(key, each);
+    } else if (value.text() &&
+               (key == "command" || key == "setup" || key == "load" || key == "check")) {
+        value.is = without_secrets(*value.text(), TextKind::kShell);
+    }
+}
+
 }  // namespace
 
 Scenario as_scenario(const Plan& plan) {
@@ -199,6 +211,14 @@ std::string to_toml(const Plan& plan, Defaults defaults) {
     const Scenario scenario = as_scenario(plan);
     return format::write_toml(defaults == Defaults::kOmitted ? without_defaults(scenario)
                                                              : format::write_fields(scenario));
+}
+
+std::string plan_without_secrets(const std::string& text) {
+    auto table = format::read_toml(text, "");
+    format::Entry* app = table ? table->find("app") : nullptr;
+    if (!app) return table ? without_secrets(text, TextKind::kSetting) : "";
+    hide_in_commands(app->key, app->value);
+    return without_secrets(format::write_toml(*table), TextKind::kSetting);
 }
 
 std::string action_line(const FaultPlan& fault) {

@@ -30,6 +30,9 @@ Scenario as_scenario(const Plan& plan);
 /// numbers of faults.
 std::string to_toml(const Plan& plan, Defaults defaults = Defaults::kWritten);
 
+/// Returns the text of a plan for a report, in which the commands of [app] have no secrets.
+std::string plan_without_secrets(const std::string& text);
+
 /// Returns the TOML line for the action of a fault, such as `crash = "broker-1"`.
 std::string action_line(const FaultPlan& fault);
 

@@ -98,18 +98,15 @@ Value SendCodec::write(const SendPlan& send) {
 template <class Record>
 sim::Result<std::vector<Record>, std::string> records_in_file(
     const std::string& path, sim::Result<Record, std::string> (*parse)(const std::string&)) {
-    constexpr std::uintmax_t kMaxFileBytes = 16 << 20;
+    constexpr std::size_t kMaxFileBytes = 16 << 20;
     if (auto file = os::open_input(path); !file) return sim::Failure(std::move(file.error()));
-    std::error_code not_regular;
-    if (std::filesystem::file_size(path, not_regular) > kMaxFileBytes) {
-        return sim::Failure(path + ": expected a regular file of at most 16 MiB");
-    }
-    const auto text = TRY(os::read_whole_file(path));
-    std::istringstream stream(text.starts_with("\xEF\xBB\xBF") ? text.substr(3) : text);
+    if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored))
+        return sim::Failure(path + ": expected a regular file");
+    const auto text = TRY(os::read_text_file(path, kMaxFileBytes));
+    std::istringstream stream(text);
     std::vector<Record> records;
     int number = 1;
     for (std::string line; std::getline(stream, line); ++number) {
-        if (line.ends_with('\r')) line.pop_back();
         if (line.empty()) continue;
         auto record = parse(line);
         if (!record) return sim::Failure(fmt::format("{}:{}: {}", path, number, record.error()));

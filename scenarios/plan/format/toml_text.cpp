@@ -153,20 +153,44 @@ std::string section(const std::string& name, const Table& table, int depth) {
     return fmt::format("\n[{}]\n{}{}", name, lines, sections);
 }
 
+/// Returns the first line in which tables and arrays are nested too deeply. toml++ limits brackets,
+/// but overflows its stack on a key with thousands of dots.
+std::optional<int> too_deep_line(std::string_view text) {
+    constexpr int kMaxDepth = 100;
+    std::vector<int> outer{0};  // The depth inside each open bracket.
+    int depth = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char c = text[at];
+        if (c == '#') at = std::min(text.find('\n', at), text.size()) - 1;
+        if (c == '"' || c == '\'') {
+            const std::string quotes(text.substr(at, 3) == std::string(3, c) ? 3 : 1, c);
+            at += quotes.size();
+            while (at < text.size() && !text.substr(at).starts_with(quotes))
+                at += c == '"' && text[at] == '\\' ? 2U : 1U;
+            while (quotes.size() > 1 && at + 1 < text.size() && text[at + 1] == c) ++at;
+        }
+        if (c == '.') ++depth;
+        if (c == '[' || c == '{') outer.push_back(++depth);
+        if ((c == ']' || c == '}') && outer.size() > 1) outer.pop_back();
+        if (c == ',' || c == '\n') depth = outer.back();
+        if (depth > kMaxDepth)
+            return static_cast<int>(std::ranges::count(text.substr(0, at), '\n')) + 1;
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view path) {
-    if (text.size() > kMaxTextBytes) {
-        return sim::Failure(
-            FileError{.path = std::string(path),
-                      .message = fmt::format("the file has {} bytes; the maximum is {}",
-                                             text.size(), kMaxTextBytes)});
-    }
+    if (const auto line = too_deep_line(text))
+        return sim::Failure(FileError{std::string(path), *line, 1,
+                                      "expected at most 100 levels of tables and arrays"});
     // The packaged build of toml++ reports errors only by throwing exceptions.
     try {
         return table_of(toml::parse(text, path));
     } catch (const toml::parse_error& error) {
         const SourceLocation location = location_of(error.source());
+        if (const auto cause = likely_cause(text, path, location.line)) return sim::Failure(*cause);
         return sim::Failure(FileError{.path = std::string(path),
                                       .line = location.line,
                                       .column = location.column,

@@ -10,12 +10,9 @@
 
 namespace assize::scenarios::format {
 
-/// Larger texts are rejected without parsing.
-inline constexpr std::size_t kMaxTextBytes = 64u << 20;
-
 /// Parses a TOML text, and records the position of every key and value. `path` is used only in
 /// error messages.
-/// Fails: The text is not valid TOML, is not UTF-8, or is too large.
+/// Fails: The text is not valid TOML, is not UTF-8, or is nested too deeply.
 sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view path);
 
 /// Formats a table as TOML. Plain values come first, followed by [tables] and [[arrays of tables]].

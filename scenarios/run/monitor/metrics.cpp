@@ -12,6 +12,7 @@
 #include "model/broker/broker.h"
 #include "model/log/partition_log.h"
 #include "scenarios/run/target/world.h"
+#include "sim/quoting.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios::monitor {
@@ -111,7 +112,8 @@ Sampler per_partition(SampleValue (*value)(const PartitionStatus&)) {
 }
 
 prometheus::ClientMetric::Label label_of_group(const GroupStatus& group) {
-    return {"consumergroup", sim::replace_invalid_utf8(group.name, '?')};
+    return {"consumergroup",
+            sim::with_controls_escaped(sim::replace_invalid_utf8(group.name, '?'))};
 }
 
 Sampler per_group_offset(SampleValue (*value)(const GroupOffset&)) {

@@ -21,12 +21,14 @@
 #include "scenarios/console/progress.h"
 #include "scenarios/kafka/real_run.h"
 #include "scenarios/kafka/rejections.h"
+#include "scenarios/launch/run_output.h"
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/launch/scenario_library.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/run/output.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/child_pool.h"
 #include "scenarios/search/batch/run_jobs.h"
@@ -35,7 +37,6 @@
 #include "scenarios/search/confirm/run_on_kafka.h"
 #include "scenarios/search/hunt/hunt_json.h"
 #include "scenarios/serve/session_replay.h"
-#include "sim/native/os/folder_lock.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
@@ -270,26 +271,22 @@ sim::Result<void, LoadError> find_releases(const ConfirmOptions& options,
     return {};
 }
 
-/// Writes the plans. First removes the files of an earlier confirmation, because they would look
-/// like new results. Other files in the folder are kept.
-sim::Result<void, std::string> write_plans(const Confirmation& all) {
-    std::error_code error;
-    const auto remove = [&](std::string_view name) {
-        if (!error) std::filesystem::remove_all(all.folder / name, error);
-    };
-    for (const char* name : kReportFiles) remove(name);
-    for (const char* name : {"model", kControlName, kControlPlanFile}) remove(name);
-    for (std::size_t number = 1; number <= kMaxAttempts; ++number) remove(attempt_name(number));
-    for (std::int64_t number = 1; number <= ColdRuns::kSeeds; ++number)
-        remove(cold_attempt_name(number));
-    if (error) {
-        return sim::Failure(
-            fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));
-    }
-    TRY(os::write_whole_file(all.folder / kPlanFile, to_toml(all.adaptation.plan)));
-    if (!all.adaptation.control) return {};
-    return os::write_whole_file(all.folder / kControlPlanFile,
-                                to_toml(all.adaptation.control->plan));
+/// Takes Confirmation::folder, and writes the plans. First removes the files of an earlier
+/// confirmation, because they would look like new results. Other files in the folder are kept.
+sim::Result<RunFolder, std::string> write_plans(Confirmation& all, const CommonOptions& common) {
+    auto folder = TRY(
+        open_run_folder(all.folder, to_toml(all.adaptation.plan), {.files = kReportFiles}, common));
+    if (folder.error()) return sim::Failure(*folder.error());
+    all.folder = folder.path();
+    std::error_code ignored;
+    for (const auto& each : std::vector<std::filesystem::path>(
+             std::filesystem::directory_iterator(all.folder, ignored), {}))
+        remove_runs(each);
+    remove_output(all.folder / kControlPlanFile, OutputKind::kPlan);
+    if (all.adaptation.control)
+        TRY(write_output(all.folder / kControlPlanFile, OutputKind::kPlan,
+                         to_toml(all.adaptation.control->plan)));
+    return folder;
 }
 
 sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptions& common) {
@@ -330,8 +327,10 @@ sim::Result<void, std::string> run_attempts(Confirmation& all, const ConfirmOpti
     });
     // With -j, later attempts have been started, but they are not part of the result.
     std::error_code ignored;
-    for (std::size_t i = all.attempts.size(); i < runs.size(); ++i)
-        std::filesystem::remove_all(runs[i].folder, ignored);
+    for (std::size_t i = all.attempts.size(); i < runs.size(); ++i) {
+        std::filesystem::remove(runs[i].folder / kOutputFile, ignored);
+        if (!remove_runs(runs[i].folder)) std::filesystem::remove(runs[i].folder, ignored);
+    }
     return done;
 }
 
@@ -411,7 +410,7 @@ sim::Result<ReleaseRuns, std::string> try_release(Confirmation all, std::size_t 
         runs.obstacle = found.error().why;
         return runs;
     }
-    TRY(write_plans(all));
+    const auto folder = TRY(write_plans(all, common));
     TRY(run_attempts(all, options, common));
     runs.attempts = std::move(all.attempts);
     for (KafkaRun& each : runs.attempts) each.run.reset();
@@ -420,7 +419,6 @@ sim::Result<ReleaseRuns, std::string> try_release(Confirmation all, std::size_t 
 
 sim::Result<ExitCode, std::string> compare_releases(Confirmation& all, ConfirmOptions options,
                                                     const CommonOptions& common) {
-    TRY(write_plans(all));
     TRY(run_on_model(all, common));  // A plan that needs Kafka runs on its own release instead.
     std::vector<ReleaseRuns> releases;
     for (const std::string& each : options.releases) {
@@ -477,8 +475,8 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
         return print_error(found.error());
     all.command = compares ? command_of(options, *choice, options.releases, options.clients)
                            : command_of(options, *choice, {all.on}, all.clients);
-    const auto lock = os::lock_folder(all.folder);
-    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    const auto folder = write_plans(all, common);
+    if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const InterruptGuard interrupt_guard;
     if (compares) {
         const auto code = compare_releases(all, chosen, common);
@@ -487,7 +485,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
         return code ? *code : print_error_lines(ExitCode::kCannotWrite, code.error());
     }
     say_adaptation(all, common);
-    auto done = write_plans(all).and_then([&] { return run_on_model(all, common); });
+    auto done = run_on_model(all, common);
     if (!done && InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
     if (done) done = run_attempts(all, options, common);

@@ -76,7 +76,7 @@ struct Confirmation {
     std::string json() const;
 };
 
-inline constexpr const char* kReportFiles[] = {"confirm.json", "confirm.html", "README.md"};
+inline constexpr std::string_view kReportFiles[] = {"confirm.json", "confirm.html", "README.md"};
 
 /// Describes the result of a run on Kafka, such as "Anomaly shown: record 5 was written twice."
 std::string result_in_words(const KafkaRun& real_run);

@@ -19,6 +19,7 @@
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/run/output.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/batch/saved_plan.h"
@@ -52,7 +53,7 @@ void forbid_failure(Plan& plan, const Failure& failure) {
 }
 
 sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path) {
-    const auto text = TRY(os::read_whole_file(path));
+    const auto text = TRY(os::read_text_file(path));
     const std::string comment = comment_at_top(text);
     auto failure = read_failure(comment);
     if (!failure) {
@@ -121,6 +122,7 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     const auto text = read_text(failing->path);
     const std::string note = text ? note_in(comment_at_top(*text)) : "";
     const auto smaller = find_smaller(options.folder, *failing);
+    const bool replaces = has_saved_failure(options.folder, failing->failure);
     const auto path =
         smaller ? *smaller : keep(options.folder, failing->plan, failing->failure, note);
     if (!path) return print_error(ExitCode::kCannotWrite, path.error());
@@ -129,8 +131,9 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     }
     reports::Document document(
         reports::Tone::kGood, "",
-        smaller ? "The corpus already has this failure, and kept the smaller plan"
-                : "The failure was added to the corpus");
+        smaller    ? "The corpus already has this failure, and kept the smaller plan"
+        : replaces ? "The corpus already had this failure, and its plan was replaced"
+                   : "The failure was added to the corpus");
     document.paragraph(fmt::format("{}: {}", failing->failure.property, failing->failure.summary));
     document.code("Plan", *path);
     print_document(document, common);
@@ -306,20 +309,28 @@ const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failu
     });
 }
 
+bool has_saved_failure(const std::string& folder, const Failure& failure) {
+    return is_own_output(free_name_of_plan(fs::path(folder) / place_in_corpus(failure)),
+                         OutputKind::kPlan);
+}
+
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
                                            const Failure& failure, const std::string& note) {
     const fs::path path = fs::path(folder) / place_in_corpus(failure);
     if (!confine_path(path, {folder}))
         return sim::Failure(fmt::format("cannot write {}: it leaves the corpus", path.string()));
-    TRY(os::write_whole_file(path, commented_plan(plan, failure, note)));
-    return path.string();
+    return save_plan(path, commented_plan(plan, failure, note));
 }
 
 sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry) {
-    const auto text = TRY(os::read_whole_file(corpus_entry.path));
-    return os::write_whole_file(corpus_entry.path,
-                                fmt::format("{}{}\n{}", comment_at_top(text), kFixed,
-                                            to_toml(corpus_entry.plan, Defaults::kOmitted)));
+    auto text = TRY(os::read_text_file(corpus_entry.path));
+    text.insert(comment_at_top(text).size(), kFixed);
+    // The user has asked for this change, which keeps all edits.
+    return is_own_output(corpus_entry.path, OutputKind::kPlan)
+               ? write_output(corpus_entry.path, OutputKind::kPlan, text)
+               : os::write_whole_file(
+                     corpus_entry.path, text,
+                     corpus_entry.plan.app ? os::Readers::kOwner : os::Readers::kAll);
 }
 
 std::string_view to_string(CorpusStatus corpus_status) {

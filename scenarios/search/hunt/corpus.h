@@ -48,8 +48,11 @@ sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string
 /// entry.
 const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure);
 
-/// Writes the plan of an unfixed failure, and returns its path. Atomically replaces an older file
-/// with the same signature. `note` is added to the header as a comment, and can have several lines.
+/// Returns true if keep() would replace a saved failure.
+bool has_saved_failure(const std::string& folder, const Failure& failure);
+
+/// Writes the plan of an unfixed failure, and returns its path. Replaces an unedited file with the
+/// same signature. `note` is added to the header as a comment, and can have several lines.
 /// Fails: the file cannot be written. The error message names the file.
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
                                            const Failure& failure, const std::string& note = {});

@@ -10,10 +10,10 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/run/output.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/batch/saved_plan.h"
-#include "sim/native/os/output_file.h"
 #include "sim/native/os/subprocess.h"
 #include "sim/running_hash.h"
 
@@ -253,6 +253,8 @@ void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string&
     // itself reproduces such a failure.
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;
     if (options_.hint) kind.hint = options_.hint(plan, kind.failure);
+    if (kind.plan_file.empty())
+        kind.replaces_plan = has_saved_failure(options_.keep_in, kind.failure);
     const auto corpus_entry = keep(options_.keep_in, plan, kind.failure,
                                    kind.hint.empty() ? note : kind.hint + "\n" + note);
     if (corpus_entry) {
@@ -264,9 +266,8 @@ void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string&
 
 void Findings::keep_cold_plan(FailureKind& kind, const Plan& plan) {
     if (kind.plan_file.empty()) return;
-    const std::string file = kind.plan_file + ".cold";
-    const auto written = os::write_whole_file(file, to_toml(plan, Defaults::kOmitted));
-    if (written) kind.cold_plan_file = file;
+    const auto written = save_plan(kind.plan_file + ".cold", to_toml(plan, Defaults::kOmitted));
+    if (written) kind.cold_plan_file = *written;
     if (!written) result_.errors.push_back(written.error());
 }
 

@@ -30,8 +30,11 @@
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/run/exit_code.h"
+#include "scenarios/run/output.h"
+#include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/hunt_result.h"
 #include "scenarios/search/batch/results/junit.h"
@@ -42,11 +45,13 @@
 #include "scenarios/search/hunt/hunt.h"
 #include "scenarios/search/hunt/hunt_json.h"
 #include "scenarios/search/hunt/hunt_report.h"
+#include "scenarios/search/hunt/saved_hunt.h"
 #include "scenarios/search/hunt/systematic_source.h"
 #include "scenarios/serve/app/programs.h"
-#include "sim/native/os/output_file.h"
+#include "sim/native/os/folder_lock.h"
 #include "sim/native/os/stopwatch.h"
 #include "sim/native/os/subprocess.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios {
 namespace {
@@ -61,6 +66,11 @@ struct HuntFiles {
     bool lacks_earlier = false;  // True if the hunt continues one whose result is not there.
     bool has_real_time = false;  // True for an application without --virtual-time.
 
+    os::OwnedDescriptor lock = {};
+
+    /// Locks the folder, and removes the results of an earlier hunt, except for its corpus.
+    /// Fails: Another command uses the folder, or a result would replace a file of the user.
+    sim::Result<void, std::string> claim();
     /// Returns the result together with the earlier one.
     HuntResult with_earlier(const HuntResult& result) const;
     /// Writes the files, and returns an error message for each file that could not be written.
@@ -72,6 +82,22 @@ struct HuntFiles {
 };
 
 namespace fs = std::filesystem;
+
+sim::Result<void, std::string> HuntFiles::claim() {
+    lock = TRY(os::lock_folder(folder));
+    TRY(check_output(folder / kHuntFile, OutputKind::kResult));
+    TRY(check_output(page(), OutputKind::kPage));
+    if (earlier || lacks_earlier) return {};
+    remove_output(folder / kFaultMapFile, OutputKind::kTimeline);
+    std::error_code ignored;
+    for (const fs::path& each :
+         std::vector<fs::path>(fs::directory_iterator(folder, ignored), {})) {
+        const std::string name = each.filename();
+        if (name.starts_with("failure-") && sim::parse_number<int>(name.substr(name.find('-') + 1)))
+            remove_runs(each);
+    }
+    return {};
+}
 
 HuntResult HuntFiles::with_earlier(const HuntResult& result) const {
     if (!earlier) return result;
@@ -87,18 +113,21 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
                                           const std::string& trouble) const {
     const std::string git(build_info().git_revision);
     std::vector<std::string> errors;
-    const auto write = [&](const fs::path& path, const std::string& content) {
-        if (auto written = os::write_whole_file(path, content); !written)
+    const auto write = [&](const fs::path& path, OutputKind kind, const std::string& content) {
+        if (auto written = write_output(path, kind, content); !written)
             errors.push_back(written.error());
     };
-    write(folder / kHuntFile, to_hunt_json(result, git));
-    write(page(), reports::to_html(
-                      hunt_document(result, {.trouble = trouble, .folder = folder, .junit = junit}),
-                      "assize hunt"));
-    if (result.systematic) write(folder / kFaultMapFile, fault_map_svg(*result.systematic));
+    write(folder / kHuntFile, OutputKind::kResult, to_hunt_json(result, git));
+    write(page(), OutputKind::kPage,
+          reports::to_html(
+              hunt_document(result, {.trouble = trouble, .folder = folder, .junit = junit}),
+              "assize hunt"));
+    if (result.systematic)
+        write(folder / kFaultMapFile, OutputKind::kTimeline, fault_map_svg(*result.systematic));
     if (junit.empty()) return errors;
     const std::vector<std::string>& unwritten = errors.empty() ? result.errors : errors;
-    write(junit, to_junit(result, git, unwritten.empty() ? trouble : unwritten.front()));
+    write(junit, OutputKind::kJunit,
+          to_junit(result, git, unwritten.empty() ? trouble : unwritten.front()));
     return errors;
 }
 
@@ -192,7 +221,7 @@ constexpr std::int64_t kExplainingNs = 10'000'000'000;
 /// path if no folder was written. A failure with a hint has real processes, and gets more time.
 std::filesystem::path run_example(const FailureKind& kind, const std::filesystem::path& out) {
     std::error_code error;
-    std::filesystem::remove(out / "latest", error);
+    if (fs::is_symlink(out / "latest", error)) fs::remove(out / "latest", error);
     std::vector<std::string> command{std::filesystem::read_symlink("/proc/self/exe", error),
                                      "run",
                                      "--quiet",
@@ -290,43 +319,6 @@ HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& 
     return result;
 }
 
-/// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
-/// a file outside its folder, because --corpus and --new-to can name any folder.
-bool has_own_corpus_entry(const FailureKind& kind) {
-    if (std::error_code ignored; !fs::is_regular_file(kind.plan_file, ignored)) return false;
-    const auto failure = read_failure(comment_at_top(read_text(kind.plan_file).value_or("")));
-    return failure && failure->signature == kind.failure.signature;
-}
-
-/// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
-/// folder may have been copied from another machine.
-sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
-    std::error_code ignored;
-    const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
-    const auto in_file = [&](const std::string& why) {
-        return bad_input(file.string() + ": " + why);
-    };
-    if (file != path) TRY(confine_path(file, {path}).map_error(bad_input));
-    const auto text = TRY(read_text(file.string()));
-    HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
-    for (FailureKind& kind : part.kinds) {
-        if (!is_file_name(kind.failure.property) || !is_file_name(kind.failure.signature) ||
-            kind.failure.property.empty())
-            return sim::Failure(in_file("expected a property and a signature that are not paths"));
-        const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
-        if (fs::exists(here, ignored)) kind.plan_file = here.string();
-        if (kind.plan_file.empty()) continue;
-        if (!fs::exists(kind.plan_file, ignored)) {
-            // Forget the path, because it could lead anywhere once the merge has made its folders.
-            part.errors.push_back(fmt::format("cannot copy {}: it does not exist", kind.plan_file));
-            kind.plan_file.clear();
-        } else if (!has_own_corpus_entry(kind)) {
-            TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
-        }
-    }
-    return part;
-}
-
 /// Returns the files of a hunt. With --from-case, they include the result that the same search has
 /// left in the folder.
 HuntFiles files_of_hunt(const HuntSettings& settings, const HuntOptions& options) {
@@ -374,7 +366,9 @@ void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFi
 }
 
 ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
-    const HuntFiles files = files_of_hunt(settings, options);
+    HuntFiles files = files_of_hunt(settings, options);
+    if (const auto claimed = files.claim(); !claimed)
+        return print_error(ExitCode::kCannotWrite, claimed.error());
     const InterruptGuard interrupt_guard;
     std::optional<ProgressLine> progress(std::in_place, common, "hunting");
     begin_hunt(settings, options, files, *progress, common);
@@ -412,12 +406,10 @@ ExitCode run_one_case(const Plan& plan, std::uint64_t first_seed, std::vector<st
                    settings.only_case);
     }
     const fs::path folder = settings.folder({});
-    const fs::path file = folder / fmt::format("case-{}.toml", settings.only_case);
-    if (const auto written = os::write_whole_file(file, to_toml(plan, Defaults::kOmitted));
-        !written)
-        return print_error(ExitCode::kCannotWrite, written.error());
-    words.insert(words.end(),
-                 {file.string(), "--out=" + folder.string(), "--color=" + common.color});
+    const auto file = save_plan(folder / fmt::format("case-{}.toml", settings.only_case),
+                                to_toml(plan, Defaults::kOmitted));
+    if (!file) return print_error(ExitCode::kCannotWrite, file.error());
+    words.insert(words.end(), {*file, "--out=" + folder.string(), "--color=" + common.color});
     if (common.json) words.emplace_back("--json");
     if (common.quiet) words.emplace_back("--quiet");
     if (common.verbose) words.emplace_back("--verbose");
@@ -455,7 +447,7 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
 }
 
 ExitCode print_rejection(const NoHunt& rejection) {
-    fmt::print(stderr, "{}", rejection.output);
+    fmt::print(stderr, "{}", without_secrets(rejection.output, TextKind::kMessage));
     return print_error(static_cast<ExitCode>(rejection.exit_status),
                        "the hunt cannot start: " + rejection.why);
 }
@@ -477,7 +469,9 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
             return run_one_case(*plan, options.hunt.seed, options.sessions.serve, settings, common);
         return print_rejection(plan.error());
     }
-    const HuntFiles files = files_of_hunt(settings, options.hunt);
+    HuntFiles files = files_of_hunt(settings, options.hunt);
+    if (const auto claimed = files.claim(); !claimed)
+        return print_error(ExitCode::kCannotWrite, claimed.error());
     const InterruptGuard interrupt_guard;
     std::optional<ProgressLine> progress(std::in_place, common, "hunting");
     begin_hunt(settings, options.hunt, files, *progress, common);
@@ -494,20 +488,6 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
     return print_rejection(rejection);
 }
 
-/// Copies the plan of a failure into the merged corpus. Returns an error message if copying fails.
-std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) {
-    if (kind.plan_file.empty()) return std::nullopt;
-    const fs::path to = corpus / place_in_corpus(kind.failure);
-    std::error_code error, ignored;
-    fs::create_directories(to.parent_path(), error);
-    if (!error && !fs::equivalent(kind.plan_file, to, ignored)) {
-        fs::copy_file(kind.plan_file, to, fs::copy_options::overwrite_existing, error);
-    }
-    if (error) return fmt::format("cannot copy {}: {}", kind.plan_file, error.message());
-    kind.plan_file = to.string();
-    return std::nullopt;
-}
-
 bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
     return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
            one.parts.end();
@@ -517,12 +497,6 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
-    std::vector<std::string> inputs = settings.paths;
-    if (settings.broker_config) inputs.push_back(*settings.broker_config);
-    for (const std::string& path : inputs) {
-        if (std::error_code missing; fs::equivalent(path, settings.junit, missing))
-            return print_error(ExitCode::kUsage, "--junit would replace the input " + path);
-    }
     if (settings.merges) return run_merge(std::move(settings), common);
     if (settings.is_real() && !settings.command.empty())
         return print_error(ExitCode::kUsage,
@@ -589,12 +563,15 @@ ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
     if (searches.size() > 1 && needs_all_cases && merged->kinds.empty())
         return print_error(ExitCode::kBadInput,
                            "the folders are not parts of the same systematic hunt");
+    HuntFiles files{options.out, options.junit};
+    if (const auto claimed = files.claim(); !claimed)
+        return print_error(ExitCode::kCannotWrite, claimed.error());
     for (FailureKind& kind : merged->kinds) {
         auto error = take_plan(kind, fs::path(options.out) / "corpus");
         if (error) merged->errors.push_back(std::move(*error));
     }
     return end_hunt(std::move(*merged), {.all_probes = options.all_probes, .all_parts = true},
-                    {options.out, options.junit}, common);
+                    files, common);
 }
 
 }  // namespace assize::scenarios

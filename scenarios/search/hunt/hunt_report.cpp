@@ -269,6 +269,7 @@ private:
         if (!kind.cold_plan_file.empty())
             document_.code("On cold JVMs",
                            "assize replay " + reports::for_shell(kind.cold_plan_file));
+        if (kind.replaces_plan) document_.paragraph("This example has replaced the saved one.");
         if (kind.was_known) document_.paragraph("The corpus had this failure before the hunt.");
         if (!kind.open_plan.empty()) {
             document_.paragraph(fmt::format(

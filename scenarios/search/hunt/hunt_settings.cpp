@@ -19,6 +19,7 @@
 #include "scenarios/plan/format/units.h"
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/plan/generate/swarm/swarm.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/search/batch/saved_plan.h"
@@ -463,9 +464,8 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
 }
 
 std::string application_words(const HuntSettings& settings) {
-    std::string words = settings.command.empty() ? "" : " --";
-    for (const std::string& each : settings.command) words += " " + reports::for_shell(each);
-    return words;
+    if (settings.command.empty()) return "";
+    return " -- " + command_without_secrets(settings.command, TextKind::kShell);
 }
 
 std::filesystem::path HuntSettings::folder(const Shard& part) const {

@@ -16,6 +16,7 @@
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/run/output.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/batch/saved_plan.h"
@@ -72,13 +73,11 @@ LoadError no_failure(const std::string& path, const std::string& property, const
 }
 
 /// Returns the default path for the shrunk plan: shrunk.toml in a run folder, or x-shrunk.toml next
-/// to a plan x.toml. A corpus plan is overwritten, because a corpus has only one file for each kind
-/// of failure.
+/// to a plan x.toml.
 std::string default_output(const FailingPlan& failing) {
     const std::filesystem::path path = failing.path;
     const std::string stem = path.stem().string();
-    if (failing.path.ends_with(place_in_corpus(failing.failure))) return failing.path;
-    return path.parent_path() / (stem == "plan" ? "shrunk.toml" : stem + "-shrunk.toml");
+    return path.parent_path() / (stem == "plan" ? std::string(kShrunkFile) : stem + "-shrunk.toml");
 }
 
 std::string how_far(const Plan& original, const Shrunk& so_far) {
@@ -178,21 +177,25 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     const os::Stopwatch stopwatch;
     const auto failing = find_failing_plan(options.path, options.property, options.limits);
     if (!failing) return print_error(failing.error());
-    const std::string out = options.out.empty() ? default_output(*failing) : options.out;
+    const std::string out =
+        options.out.empty() ? free_name_of_plan(default_output(*failing)).string() : options.out;
     if (options.out.empty()) {
         const auto allowed = confine_path(out, {std::filesystem::path(out).parent_path()});
         if (!allowed) return print_error(ExitCode::kBadInput, allowed.error());
     }
-    if (const auto file = os::OutputFile::create(out);
+    if (const auto file = create_output(out, OutputKind::kPlan);
         !file && !os::is_out_of_space(file.error())) {
         return print_error(ExitCode::kCannotWrite, file.error());
     }
+    if (!common.quiet && is_own_output(out, OutputKind::kPlan))
+        fmt::print(stderr, "assize: the saved failure {} is replaced\n", out);
     const InterruptGuard interrupt_guard;
     // Always write the smallest plan so far to disk, so that an interrupted search can be resumed.
     sim::Result<void, std::string> written;
     const auto write = [&](const Shrunk& so_far) {
         const std::string note = note_of(so_far, failing->plan);
-        written = os::write_whole_file(out, commented_plan(so_far.plan, so_far.failure, note));
+        written =
+            write_output(out, OutputKind::kPlan, commented_plan(so_far.plan, so_far.failure, note));
     };
     const Shrunk shrunk = shrink_live(*failing, options, write, common);
     write(shrunk);

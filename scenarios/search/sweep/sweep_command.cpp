@@ -27,9 +27,11 @@
 #include "scenarios/console/progress.h"
 #include "scenarios/plan/format/overrides.h"
 #include "scenarios/plan/format/units.h"
+#include "scenarios/run/output.h"
 #include "scenarios/search/batch/outcome.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 #include "scenarios/serve/session_replay.h"
+#include "sim/native/os/folder_lock.h"
 #include "sim/native/os/output_file.h"
 #include "sim/result.h"
 
@@ -412,9 +414,10 @@ void run_swept_plans(Sweep& sweep, const std::vector<Plan>& plans, RunPlansOptio
 
 sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
                                            const Sweep& sweep) {
-    TRY(os::write_whole_file(folder / "sweep.json", sweep_json(sweep, build_info().git_revision)));
-    return os::write_whole_file(folder / "sweep.html",
-                                to_html(sweep_document(sweep), "assize sweep"));
+    TRY(write_output(folder / "sweep.json", OutputKind::kResult,
+                     sweep_json(sweep, build_info().git_revision)));
+    return write_output(folder / "sweep.html", OutputKind::kPage,
+                        to_html(sweep_document(sweep), "assize sweep"));
 }
 
 }  // namespace
@@ -439,6 +442,8 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
 
     const InterruptGuard interrupt_guard;
     const auto folder = std::filesystem::path(options.out) / ("sweep-" + sweep->scenario);
+    const auto lock = os::lock_folder(folder);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     // Write the files now, to replace the results of an earlier sweep and to detect an invalid path
     // before the runs start.
     auto written = write_sweep(folder, *sweep);

@@ -9,6 +9,7 @@
 #include "checkers/app/app_verdict.h"
 #include "checkers/app/results.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "scenarios/serve/app/references.h"
@@ -35,7 +36,8 @@ std::string identity_in_words(const IdentityPlan& plan) {
 }
 
 /// Returns a command in backticks, on one short line.
-std::string command_in_words(std::string_view command) {
+std::string command_in_words(std::string_view script) {
+    const std::string command = without_secrets(script, TextKind::kShell);
     constexpr std::size_t kMaxColumns = 60;
     std::string text(command.substr(0, kMaxColumns));
     std::ranges::replace_if(text, [](char each) { return each < ' ' || each > '~'; }, ' ');

@@ -5,6 +5,7 @@
 #include <csignal>
 #include <utility>
 
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/run/exit_code.h"
 #include "sim/native/os/input_file.h"
@@ -110,7 +111,7 @@ void AppProcesses::on_unexpected_exit(std::uint8_t copy, int status) {
 
 void AppProcesses::fail(CommandFailure failure, const std::filesystem::path& log) {
     last_error_ = std::move(failure);
-    end_of_log_ = log.empty() ? "" : os::end_of_file(log);
+    end_of_log_ = log.empty() ? "" : without_secrets(os::end_of_file(log), TextKind::kMessage);
     if (!end_of_log_.empty())
         end_of_log_ = fmt::format("The log {} ends with:\n{}", log.string(), end_of_log_);
 }

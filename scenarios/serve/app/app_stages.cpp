@@ -6,6 +6,7 @@
 #include <csignal>
 #include <utility>
 
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/quantity_text.h"
 #include "sim/native/os/input_file.h"
 
@@ -22,7 +23,8 @@ constexpr sim::Duration kTimeToDie = sim::Duration::milliseconds(800);
 /// that mentions an error, or else the last one.
 std::string reason_in_log(const std::filesystem::path& log) {
     constexpr std::size_t kMaxColumns = 200;
-    const CommandOutcome printed{.role = {}, .output = os::end_of_file(log)};
+    const CommandOutcome printed{
+        .role = {}, .output = without_secrets(os::end_of_file(log), TextKind::kMessage)};
     const std::vector<std::string_view> lines = printed.lines();
     if (lines.empty()) return "";
     const auto* error =

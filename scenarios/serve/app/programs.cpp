@@ -10,6 +10,7 @@
 #include <cstring>
 #include <utility>
 
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
 #include "sim/native/supervisor/sandbox.h"
 
@@ -47,7 +48,8 @@ sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app) {
     if (!app) return {};
     if (const auto commands = commands_of(*app); !commands.empty() && !permissions().commands) {
         std::string why = "the scenario has these commands:\n";
-        for (const std::string& each : commands) why += "  " + with_visible_controls(each) + "\n";
+        for (const std::string& each : commands)
+            why += "  " + with_visible_controls(without_secrets(each, TextKind::kMessage)) + "\n";
         return sim::Failure(
             LoadError{ExitCode::kBadInput, why + "to run them, add --allow-commands"});
     }

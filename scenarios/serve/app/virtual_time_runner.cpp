@@ -101,7 +101,7 @@ VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const os::PrivateFolder
                                      std::uint64_t seed, sim::Duration date)
     : setup_(std::move(setup)),
       log_(setup_.folder.parent_path() / "command.log"),
-      unprinted_(open(log_.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0666)) {
+      unprinted_(open(log_.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600)) {
     thread_ = std::thread([this, sockets, seed, date] {
         machine_ = std::make_unique<Machine>(
             sim::SimulationOptions{.seed = seed, .date_shift = date},

@@ -4,6 +4,7 @@
 #include <httplib.h>
 #include <poll.h>
 #include <strings.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 
@@ -31,6 +32,8 @@ namespace {
 constexpr sim::Duration kIdleTimeMax = sim::Duration::seconds(60);
 /// The maximum time to transfer one request or one response.
 constexpr sim::Duration kTransferTimeMax = sim::Duration::seconds(10);
+/// A thread reserves 40 MB of addresses. The rest of this amount is left for the simulation.
+constexpr std::size_t kBytesForVisitor = 160U << 20U;
 constexpr sim::Duration kLingerTime = sim::Duration::seconds(1);
 
 /// Renames some request headers, so that cpp-httplib ignores them. A client could otherwise use
@@ -247,12 +250,23 @@ Reply too_large_reply() {
                                         kHeadBytesMax, kBodyBytesMax));
 }
 
-/// Returns the maximum number of HTTP connections. The limit leaves most file descriptors for Kafka
-/// clients.
+/// Returns the maximum number of HTTP connections. The limit leaves most file descriptors and most
+/// memory for Kafka's clients.
 std::size_t visitors_allowed() {
     rlimit files{};
     getrlimit(RLIMIT_NOFILE, &files);
-    return std::clamp<rlim_t>(files.rlim_cur / 8, 8, 256);
+    rlimit memory{};
+    getrlimit(RLIMIT_AS, &memory);
+    const rlim_t fitting = std::max<rlim_t>(memory.rlim_cur / kBytesForVisitor, 2);
+    return std::min(std::clamp<rlim_t>(files.rlim_cur / 8, 8, 256), fitting);
+}
+
+/// Returns true if the process can still reserve the memory for another thread. A limit such as
+/// `ulimit -v` can prevent that.
+bool has_memory_for_thread() {
+    void* const probe = mmap(nullptr, kBytesForVisitor, PROT_READ | PROT_WRITE,
+                             MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+    return probe != MAP_FAILED && munmap(probe, kBytesForVisitor) == 0;
 }
 
 }  // namespace
@@ -379,6 +393,7 @@ private:
                 return std::pair(each.has_shown_token.load(), each.active_at_ns.load());
             }));
         }
+        if (!visitors_.empty() && !has_memory_for_thread()) return;
         Visitor& visitor = visitors_.emplace_back(std::move(socket));
         visitor.active_at_ns = clock_.elapsed_ns();
         try {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/wire/big_endian.h"
+#include "scenarios/plan/hidden_text.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios::serve {
@@ -13,6 +14,7 @@ namespace {
 
 constexpr std::size_t kCommandColumnsMax = 20;
 constexpr std::size_t kTextColumnsMax = 60;
+constexpr std::size_t kBytesToRead = 4096;
 
 bool is_ascii_letter(char each) {
     return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z');
@@ -42,7 +44,7 @@ std::string_view without_leading_comments(std::string_view sql) {
 ServiceCommand command_of_sql(std::string_view sql) {
     sql = without_leading_comments(sql);
     ServiceCommand named{first_word_in(sql)};
-    for (const char each : sql) {
+    for (const char each : without_secrets(sql.substr(0, kBytesToRead), TextKind::kSql)) {
         const bool is_space = each == ' ' || each == '\t' || each == '\r' || each == '\n';
         if (is_space && named.text.ends_with(' ')) continue;
         if (named.text.size() == kTextColumnsMax) return {named.command, named.text + "..."};

@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "model/security/jaas.h"
+#include "scenarios/plan/format/java_properties.h"
 #include "scenarios/plan/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/serve/plan_with_listeners.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"
-#include "sim/unicode.h"
 
 namespace assize::scenarios::serve {
 
@@ -25,19 +25,6 @@ std::string librdkafka_properties(const Settings& settings) {
     std::string text;
     for (const auto& [key, value] : settings) text += fmt::format("{}={}\n", key, value);
     return text;
-}
-
-/// Formats a Java properties file. Java reads such files as ISO 8859-1, so special characters are
-/// written as escape sequences.
-std::string java_properties(Settings settings) {
-    for (auto& [key, value] : settings) {
-        for (const char16_t unit : sim::to_utf16(std::exchange(value, {}))) {
-            const bool is_plain = unit >= ' ' && unit <= '~' && unit != '\\';
-            value += is_plain ? std::string(1, static_cast<char>(unit))
-                              : fmt::format("\\u{:04x}", static_cast<int>(unit));
-        }
-    }
-    return librdkafka_properties(settings);
 }
 
 /// Restores the line breaks of a PEM text. They are lost when a properties file uses continuation
@@ -204,7 +191,7 @@ sim::Result<os::PrivateFolder, std::string> SessionSecurity::write_client_config
             java.insert({{"ssl.keystore.type", "PEM"}, {"ssl.keystore.location", own}});
             native.insert({{"ssl.certificate.location", own}, {"ssl.key.location", own}});
         }
-        files[home / "java.properties"] = java_properties(java);
+        files[home / "java.properties"] = properties_text(java);
         files[home / "librdkafka.properties"] = librdkafka_properties(native);
         // The default login is no super user, so that a test of ACLs cannot pass by accident.
         for (const char* name : {"java.properties", "librdkafka.properties", "client.pem"}) {

@@ -1,10 +1,10 @@
 #include "sim/native/os/input_file.h"
+#include "sim/unicode.h"
 
 #include <fmt/format.h>
 
 #include <cerrno>
 #include <cstring>
-#include <iterator>
 #include <utility>
 
 namespace assize::os {
@@ -26,11 +26,27 @@ sim::Result<void, std::string> check_all_read(const std::ifstream& file, const s
     return {};
 }
 
-sim::Result<std::string, std::string> read_whole_file(const std::string& path) {
+sim::Result<std::string, std::string> read_whole_file(const std::string& path,
+                                                      std::size_t max_bytes) {
     auto file = TRY(open_input(path));
-    std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-    if (auto all = check_all_read(file, path); !all) return sim::Failure(std::move(all.error()));
+    std::string text;
+    // A device or a pipe has no size, and may never end.
+    for (std::string block(1U << 16U, ' ');
+         file.read(block.data(), std::ssize(block)).gcount() > 0;) {
+        const auto count = static_cast<std::size_t>(file.gcount());
+        if (count > max_bytes - text.size())
+            return sim::Failure(fmt::format("{}: it has more than {} MiB", path, max_bytes >> 20U));
+        text.append(block, 0, count);
+    }
+    TRY(check_all_read(file, path));
     return text;
+}
+
+sim::Result<std::string, std::string> read_text_file(const std::string& path,
+                                                     std::size_t max_bytes) {
+    const auto bytes = TRY(read_whole_file(path, max_bytes));
+    return sim::text_of_file(bytes).map_error(
+        [&](const std::string& why) { return path + ": " + why; });
 }
 
 std::string end_of_file(const std::string& path) {

@@ -1,6 +1,8 @@
 #include "sim/native/os/output_file.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
@@ -19,15 +21,18 @@ std::string cannot_write(const fs::path& path) {
 
 }  // namespace
 
-sim::Result<OutputFile, std::string> OutputFile::create(fs::path path) {
+sim::Result<OutputFile, std::string> OutputFile::create(fs::path path, Readers readers) {
     const fs::file_status status = fs::status(path);
     fs::path written_to = path;
-    if (!fs::exists(status) || fs::is_regular_file(status)) written_to += ".part";
-    // A folder from somebody else may have a link with this name, which fopen() would follow.
-    if (std::error_code error;
-        written_to != path && fs::is_symlink(written_to, error) && !fs::remove(written_to, error))
-        return sim::Failure(cannot_write(path));
-    Stream stream(std::fopen(written_to.c_str(), "w"));
+    int flags = O_WRONLY | O_CLOEXEC;
+    if (!fs::exists(status) || fs::is_regular_file(status)) {
+        written_to += fmt::format(".{}.part", getpid());
+        // A folder from somebody else may have a link with this name, which must not be followed.
+        unlink(written_to.c_str());
+        flags |= O_CREAT | O_EXCL;
+    }
+    const int file = open(written_to.c_str(), flags, readers == Readers::kOwner ? 0600 : 0666);
+    Stream stream(file < 0 ? nullptr : fdopen(file, "w"));
     if (!stream) return sim::Failure(cannot_write(path));
     return OutputFile(std::move(path), std::move(written_to), std::move(stream));
 }
@@ -55,14 +60,15 @@ sim::Result<void, std::string> OutputFile::write(std::string_view content) {
     return {};
 }
 
-sim::Result<void, std::string> write_whole_file(const fs::path& path, std::string_view content) {
+sim::Result<void, std::string> write_whole_file(const fs::path& path, std::string_view content,
+                                                Readers readers) {
     std::error_code error;
     if (path.has_parent_path()) fs::create_directories(path.parent_path(), error);
     if (error) {
         return sim::Failure(
             fmt::format("cannot make {}: {}", path.parent_path().string(), error.message()));
     }
-    auto file = TRY(OutputFile::create(path));
+    auto file = TRY(OutputFile::create(path, readers));
     return file.write(content);
 }
 

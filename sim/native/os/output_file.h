@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -10,6 +11,8 @@
 
 namespace assize::os {
 
+enum class Readers : std::uint8_t { kAll, kOwner };
+
 /// A file that is written atomically. The content goes to a temporary file, which is then renamed.
 /// Files that cannot be replaced, such as /dev/null or a pipe, are written directly. Error messages
 /// contain the file name and the operating system's error.
@@ -17,7 +20,8 @@ class OutputFile {
 public:
     /// Opens the file. Call this before long work starts, so that a wrong path is reported early.
     /// Fails: The file cannot be written.
-    static sim::Result<OutputFile, std::string> create(std::filesystem::path path);
+    static sim::Result<OutputFile, std::string> create(std::filesystem::path path,
+                                                       Readers readers = Readers::kAll);
 
     OutputFile(OutputFile&&) = default;
     OutputFile& operator=(OutputFile&&) = delete;
@@ -45,7 +49,8 @@ private:
 
 /// Writes a whole file atomically, and creates its folder if the folder is missing.
 sim::Result<void, std::string> write_whole_file(const std::filesystem::path& path,
-                                                std::string_view content);
+                                                std::string_view content,
+                                                Readers readers = Readers::kAll);
 
 /// Returns true if an error from OutputFile or RunFolder means that the disk is full, or that a
 /// quota or the process's file size limit is exceeded. After such an error, a command continues so

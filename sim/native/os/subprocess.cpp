@@ -72,7 +72,7 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
     if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
     if (!options.file.empty()) {
         const int mode = O_WRONLY | O_CREAT | O_CLOEXEC | (options.appends ? O_APPEND : O_TRUNC);
-        const int file = open(options.file.c_str(), mode, 0666);
+        const int file = open(options.file.c_str(), mode, 0600);
         if (file < 0) return;
         dup2(file, STDOUT_FILENO);
         dup2(file, STDERR_FILENO);
@@ -80,7 +80,7 @@ void become_child(const std::vector<std::string>& command, const ChildOptions& o
     }
     if (!options.output_file.empty()) {
         const int mode = O_WRONLY | O_CREAT | O_CLOEXEC | O_TRUNC;
-        if (dup2(open(options.output_file.c_str(), mode, 0666), STDOUT_FILENO) < 0) return;
+        if (dup2(open(options.output_file.c_str(), mode, 0600), STDOUT_FILENO) < 0) return;
     }
     if (const auto user = options.user;
         user && (setgroups(0, nullptr) != 0 || setgid(*user) != 0 || setuid(*user) != 0))

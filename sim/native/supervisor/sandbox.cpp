@@ -273,12 +273,12 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox) {
         return sim::Failure(FailedStep{action, advice, errno}.in_words());
     };
     const os::OwnedDescriptor output(
-        open(sandbox.output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666));
+        open(sandbox.output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
     if (output.get() < 0) return failure(("write " + sandbox.output.string()).c_str(), nullptr);
     const os::OwnedDescriptor standard_output(
         sandbox.standard_output.empty() ? fcntl(output.get(), F_DUPFD_CLOEXEC, 0)
                                         : open(sandbox.standard_output.c_str(),
-                                               O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666));
+                                               O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
     if (standard_output.get() < 0) return failure("write the output of a program", nullptr);
     std::array<int, 2> ends{};
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)

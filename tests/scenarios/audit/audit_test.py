@@ -240,11 +240,12 @@ class Command(unittest.TestCase):
     def test_no_input_is_overwritten(self):
         folder = Folder(PROGRAM, FILES / "docker-compose.yml")
         (folder.path / ".env").write_text("A=1\n")
-        for option, name in (("--emit-scenario", "./docker-compose.yml"), ("--junit", ".env")):
+        for option, name, code in (("--emit-scenario", "./docker-compose.yml", USAGE),
+                                   ("--junit", ".env", 74)):
             before = (folder.path / name).read_text()
             done = folder.assize("audit", "docker-compose.yml", "--runs=1", option, name)
-            self.assertEqual((done.returncode, (folder.path / name).read_text()), (USAGE, before))
-            self.assertIn("would be overwritten", done.stderr)
+            self.assertEqual((done.returncode, (folder.path / name).read_text()), (code, before))
+            self.assertIn("name another file", done.stderr)
 
     def test_without_runs_it_writes_only_the_scenario(self):
         folder = Folder(PROGRAM, FILES / "strimzi.yaml")

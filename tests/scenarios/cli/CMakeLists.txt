@@ -63,3 +63,5 @@ assize_script_test(explain SCRIPT explain_test.py LABEL cli ARGUMENTS $<TARGET_F
                    SLOW "LongRun.*")
 assize_script_test(untrusted_input SCRIPT untrusted_input_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
+assize_script_test(own_files SCRIPT own_files_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(saved_text SCRIPT saved_text_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)

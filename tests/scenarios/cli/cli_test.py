@@ -97,13 +97,8 @@ class CommandLine(unittest.TestCase):
                          "init run list sweep audit serve ctl hunt shrink corpus timeline replay "
                          "log confirm check doctor")
 
-    def test_a_removed_name_or_a_wrong_combination_is_explained(self):
-        for line, words in (("show x 1", "log RUN --event"), ("merge x", "hunt --merge"),
-                            ("schema", "list schema"), ("bench", "./assize bench"),
-                            ("shrink x --seconds 1", "use --budget"),
-                            ("confirm x --attempts=1", "use --runs"),
-                            ("timeline x --output a", "use --out"),
-                            ("timeline x --slice a", "use --about"),
+    def test_a_command_of_the_wrapper_or_a_wrong_combination_is_explained(self):
+        for line, words in (("bench", "./assize bench"),
                             ("shrink x --budget 5", "expected a duration"),
                             ("hunt --merge", "folders of shards"),
                             ("hunt --merge x --runs 1", "excludes"),

@@ -206,8 +206,9 @@ class Confirm(WithStandIn):
             self.addCleanup(os.close, lock)
             fcntl.flock(lock, fcntl.LOCK_EX)
             answer = self.call(PROGRAM, command, self.plan(DUPLICATE), "--on", self.on, "--seed=1",
-                               "--real-time", code=74)
-            self.assertIn("is in use by another assize", answer.stderr)
+                               "--real-time")
+            self.assertIn(f"is in use by another command, so the results are in out/{name}.2",
+                          answer.stderr)
             self.assertEqual(list(folder.iterdir()), [])
 
     def test_a_broker_that_the_plan_does_not_heal_is_no_finding(self):

@@ -253,13 +253,14 @@ class Hunt(Hunts):
         refused = self.assize("hunt", "quiet", "--runs", "1", "--bug", "no_broker_epochs")
         self.assertEqual(refused.returncode, BAD_INPUT)
 
-    def test_a_hunt_has_plans_that_are_shrunk_in_place(self):
+    def test_a_hunt_has_plans_that_can_be_shrunk(self):
         self.hunt("--runs", "6", "--max-fail", "1", "--corpus", "corpus", *BUG)
         plan = self.folder / self.kept()["kinds"][0]["plan"]
         files, size = set(self.folder.glob("corpus/*/*")), plan.stat().st_size
         self.assertEqual(self.assize("shrink", plan).returncode, HELD)
-        self.assertEqual(set(self.folder.glob("corpus/*/*")), files)
-        self.assertLess(plan.stat().st_size, size)
+        shrunk, = set(self.folder.glob("corpus/*/*")) - files
+        self.assertLess(shrunk.stat().st_size, size)
+        self.assertEqual(plan.stat().st_size, size)
         self.assertIn("still fails", self.assize("corpus", "verify").stdout)
 
     def test_a_hunt_in_parts_is_merged(self):

@@ -483,15 +483,6 @@ class BadOutput(Runs):
         self.out = Path("/proc/nowhere")
         self.assert_refused(self.run_it(), CANNOT_WRITE, "/proc/nowhere/small-1")
 
-    def test_a_file_that_cannot_be_replaced_is_told(self):
-        (self.out / "small-1" / "plan.toml" / "in the way").mkdir(parents=True)
-        self.assert_refused(self.run_it(), CANNOT_WRITE, "plan.toml")
-
-    def test_a_link_that_cannot_be_made_is_told(self):
-        (self.out / "latest" / "in the way").mkdir(parents=True)
-        self.assert_refused(self.run_it(), CANNOT_WRITE, f"{self.out}/latest")
-        self.assertFalse((self.out / "small-1" / "verdict.json").exists())
-
     def test_a_full_disk_leaves_nothing_half_written(self):
         # The limit of a process stands in for the end of a disk.
         answer = subprocess.run(

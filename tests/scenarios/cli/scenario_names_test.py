@@ -60,7 +60,7 @@ class ScenarioNames(unittest.TestCase):
             self.assertIn("did you mean leader_crash?", answer.stderr)
 
     def test_a_hunt_takes_a_name_and_finds_the_bug_that_is_planted(self):
-        answer = self.assize("hunt", "leader_crash", "--variant", "acknowledge_before_isr",
+        answer = self.assize("hunt", "leader_crash", "--bug", "acknowledge_before_isr",
                              "--seed", "1", "--runs", "100", "--max-fail", "1", "--no-shrink")
         self.assertEqual(answer.returncode, VIOLATED, answer.stderr)
 

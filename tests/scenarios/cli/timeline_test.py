@@ -63,9 +63,6 @@ class TimelineCommand(unittest.TestCase):
         self.assertEqual(default, story)
         self.assertNotEqual(default, messages)
 
-    def test_the_old_name_of_the_message_diagram_is_accepted(self):
-        self.assertEqual(self.text(view="sequence"), self.text())
-
     def test_options_and_formats_of_the_message_diagram_select_it(self):
         for options in (["--all"], ["--about", "orders-0@40"], ["--from", "2192.880"]):
             self.assertEqual(self.text(*options, view=None), self.text(*options))
@@ -171,7 +168,7 @@ class TimelineCommand(unittest.TestCase):
             self.assertFalse(Path(self.path("y.txt")).exists(), message)
 
     def test_a_file_that_cannot_be_written_is_named(self):
-        self.assert_refused(CANNOT_WRITE, "/nowhere/x.svg", "-o", "/nowhere/x.svg")
+        self.assert_refused(CANNOT_WRITE, "/dev/null", "-o", "/dev/null/x.svg")
 
     def test_a_damaged_folder_is_refused(self):
         trace = Path(self.path("run")) / "trace.jsonl.zst"

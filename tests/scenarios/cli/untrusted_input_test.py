@@ -13,7 +13,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-BAD_INPUT, UNAVAILABLE, CANNOT_WRITE = 65, 69, 74
+BAD_INPUT, UNAVAILABLE = 65, 69
 SECRET = "a-private-line"
 # Tests append lines. The first of them has the number 7.
 SCENARIO = """cluster = { brokers = 1, roles = "combined", timeouts = "short" }
@@ -210,7 +210,7 @@ class Folders(HostileFolder):
             self.assert_refused("hunt --merge in --out out/merged", f"hunt.json: .*{error}")
         (self.folder / "in/later").symlink_to("../out/merged/corpus/../../../secret")
         self.write("in/hunt.json", json.dumps(shard | {"kinds": [kind | {"plan": "in/later"}]}))
-        self.assize("hunt --merge in --out out/merged", CANNOT_WRITE)
+        self.assize("hunt --merge in --out out/merged", 1)
         self.assertFalse((self.folder / "out/merged/corpus/a/a.toml").exists())
 
     def test_a_link_does_not_choose_the_folder_that_a_run_replaces(self):

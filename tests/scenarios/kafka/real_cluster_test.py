@@ -137,12 +137,12 @@ class RealClusterTest(unittest.TestCase):
 
     def test_a_node_that_does_not_start_shows_its_log_and_keeps_the_earlier_run(self):
         earlier = self.folder / "out/plan-1-kafka/verdict.json"
-        earlier.parent.mkdir(parents=True)
-        earlier.write_text("an earlier result")
+        self.start("").communicate()
+        result = earlier.read_text()
         self.environment["STAND_IN_FAILURE"] = "the heap is too small"
         run = self.start("")
         said = "".join(run.communicate())
-        self.assertEqual((earlier.parent / "earlier/verdict.json").read_text(), "an earlier result")
+        self.assertEqual((earlier.parent / "earlier/verdict.json").read_text(), result)
         self.assertNotIn(run.returncode, (0, 1))
         self.assertIn("broker-1 ended by itself with status 1", said)
         self.assertIn("the heap is too small", said)

@@ -390,12 +390,6 @@ class NeededFaults(ExplanationTest):
         self.explain("two_cuts")
         self.assertEqual(self.verdict["needed_faults"], [0, 2])
 
-    def test_the_removed_commands_name_their_replacements(self):
-        for command, replacement in ("why", "assize run"), ("diff", "assize replay"):
-            done = subprocess.run([PROGRAM, command, "out/latest"], text=True, capture_output=True)
-            self.assertEqual(done.returncode, 64)
-            self.assertIn(replacement, done.stderr)
-
 
 class Advice(ExplanationTest):
     def test_useless_advice_is_dropped(self):

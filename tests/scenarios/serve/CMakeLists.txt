@@ -40,3 +40,4 @@ assize_script_test(serve_waiting SCRIPT waiting_test.py LABEL serve ARGUMENTS $<
                         "*.test_the_time_starts_again_*"
                         "*.test_a_result_is_compared_*"
                         "*.test_a_row_that_a_lease_*")
+assize_script_test(serve_secrets SCRIPT secrets_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>)

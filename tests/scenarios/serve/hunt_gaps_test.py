@@ -102,7 +102,8 @@ class HuntGaps(ServeTest):
         self.hunt(1, APP, EXACTLY_ONCE, "--virtual-time", "--runs", 8, "--max-fail", 1,
                   "--no-shrink", values="abcdef")
         (kind,) = self.result["kinds"]
-        serve = [*shlex.split(kind["reproduce"])[1:]]
+        serve = shlex.split(kind["reproduce"])[1:]
+        serve[serve.index("--"):] = self.command  # A result hides the arguments.
         serve[1:1] = "--out", self.folder / "again"
         self.assertEqual(assize(*serve).returncode, 1)
         # With one record, the application never reaches the request at which the fault starts.

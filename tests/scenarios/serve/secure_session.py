@@ -65,7 +65,7 @@ def unpacked(path: Path) -> bytes:
         frames = zstd_frames_in(content)
         assert frames or path.suffix == ".bin", path
         return content + b"\n" + b"".join(frames)
-    if path.suffix == ".html":
+    if path.suffix == ".html" and b'id="events"' in content:
         packed = re.search(rb'<script id="events" type="text/plain">(.*?)</script>', content, re.S)
         content += zlib.decompress(base64.b64decode(packed[1]))
     return content

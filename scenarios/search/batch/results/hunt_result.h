@@ -73,6 +73,7 @@ struct FailureKind {
     /// use the plan before it was shrunk, which depends less on timing.
     std::optional<ColdRuns> cold_runs = std::nullopt;
     std::string cold_plan_file = {};  // The plan of the cold run that has the failure too.
+    bool replaces_plan = false;       // True if `plan_file` had an earlier example of the failure.
     // The following four members are used only when the hunt tests a real application.
     std::string run_folder = {};    // The folder of one application run in which the plan failed.
     std::string replay = {};        // The command that exactly repeats the run in `run_folder`.

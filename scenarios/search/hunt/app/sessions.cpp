@@ -16,6 +16,7 @@
 #include "scenarios/launch/saved_run.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/output.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/search/batch/results/hunt_result.h"
 #include "scenarios/search/hunt/app/session_faults.h"
@@ -112,8 +113,7 @@ std::string HuntedSession::end_of_output() const {
 }
 
 SessionPool::SessionPool(Options options) : options_(std::move(options)) {
-    std::error_code ignored;
-    std::filesystem::remove_all(options_.folder, ignored);
+    remove_runs(options_.folder);
 }
 
 SessionPool::~SessionPool() {
@@ -136,9 +136,14 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     session->plan = std::move(plan);
     session->limit_ns = limit_ns;
     since_start_ = os::Stopwatch();
-    session->run = session->out = options_.folder / std::to_string(++started_);
+    // An earlier hunt may have left a folder with the user's files.
+    std::error_code ignored;
+    while (std::filesystem::exists(options_.folder / std::to_string(++started_), ignored)) continue;
+    session->run = session->out = options_.folder / std::to_string(started_);
     const std::filesystem::path file = session->out / kPlanFile;
-    TRY(os::write_whole_file(file, to_toml(session->plan)));
+    TRY(write_output(file, OutputKind::kPlan, to_toml(session->plan)));
+    // The output of the application may contain secrets.
+    std::filesystem::permissions(session->out, std::filesystem::perms::owner_all, ignored);
 
     std::vector<std::string> words = options_.serve;
     if (!references.empty()) {

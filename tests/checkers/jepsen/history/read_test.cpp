@@ -234,7 +234,7 @@ TEST(ReadHistory, a_file_of_another_kind_is_rejected) {
     EXPECT_EQ(rejection(std::string("\x7f"
                                     "ELF\2\1\0\0",
                                     8)),
-              "1:1: a control character; is this a text file?");
+              "1:1: it is UTF-16 or binary; save it as UTF-8");
     EXPECT_EQ(rejection("{:process \xff\xfe}"), "1:11: this is not UTF-8");
     EXPECT_EQ(rejection("{\"process\":\"\xff\"}").substr(0, 23), "1:13: this is not JSON:");
 }

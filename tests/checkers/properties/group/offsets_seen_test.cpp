@@ -84,7 +84,8 @@ TEST(OffsetsSeen, an_old_offset_cannot_expire_if_the_partition_always_had_an_own
     MembersOnly script;
     script.respond(4);
     script.pass(sim::Duration::seconds(100));
-    EXPECT_EQ(script.after_takeover(0, model::PositionReason::kReset), "violated* held*");
+    script.take("consumer-2", 0, model::PositionReason::kReset);
+    EXPECT_EQ(script.status(Property::kOffsetsSurvive), "violated*");
 }
 
 TEST(OffsetsSeen, a_classic_group_keeps_an_old_offset_while_the_partition_has_an_owner) {

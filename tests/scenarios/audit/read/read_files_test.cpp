@@ -169,7 +169,7 @@ TEST(ReadFiles, a_file_that_is_understood_only_in_part_is_rejected) {
     };
     const std::pair<std::string, std::string> cases[] = {
         {stored("mistakes/msk.tf").text, "expected the output of `terraform show -json`"},
-        {"cat > server.properties <<END\nbroker.id=1\nEND\n", "f:1:1: this line is not"},
+        {"cat > server.properties <<END\nbroker.id=1\nEND\n", "f:1:1: this line looks like"},
         {"broker.id=1\n{% if safe %}\nmin.insync.replicas=2\n{% endif %}\n", "f:2:1: the template"},
         {"broker.id=1\nKAFKA_MIN_INSYNC_REPLICAS=2\n", "f:2:1: this line seems to configure"},
         {broker + "    command: sed -i s/min.insync.replicas=2/x/ s; /etc/kafka/docker/run\n"
@@ -305,7 +305,6 @@ TEST(ReadFiles, a_file_of_no_format_is_rejected_with_its_line_and_the_formats) {
     const std::pair<std::string, std::string> cases[] = {
         {"", "f: the file is empty"},
         {"# Nothing.\n\n", "f: the file is empty"},
-        {std::string("PK\3\4\0", 5), "f: it is binary"},
         {"# ZooKeeper\ndataDir=/data\npassword=hunter2\n", "f:2:1: the format is not recognised"},
         {"replicaCount: 3\nimage:\n  repository: redis\n", "f:1:1: the format is not recognised"},
         {"controller:\n  replicaCount: 2\n", "f:1:1: the format is not recognised"},

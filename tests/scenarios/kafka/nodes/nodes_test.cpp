@@ -12,6 +12,7 @@
 #include "scenarios/kafka/clients/java_clients.h"
 #include "scenarios/kafka/nodes/formatted_disk.h"
 #include "scenarios/kafka/nodes/settings.h"
+#include "scenarios/plan/format/java_properties.h"
 #include "scenarios/plan/permissions.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/output_file.h"

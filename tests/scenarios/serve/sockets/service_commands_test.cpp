@@ -26,7 +26,7 @@ TEST(ServiceCommands,
      a_query_is_named_when_it_is_complete_and_names_only_the_start_of_its_response) {
     ServiceCommands commands = logged_in_to_postgres();
     const std::string query = postgres_frame("Q", "/* orm */ insert  into\n t values (1)\0"s);
-    const ServiceCommand insert{"INSERT", "insert into t values (1)"};
+    const ServiceCommand insert{"INSERT", "insert into t values (***)"};
     EXPECT_EQ(commands.on_request(query.substr(0, 9)), ServiceCommand());
     EXPECT_EQ(commands.on_request(query.substr(9)), insert);
     EXPECT_EQ(commands.on_response(), insert);

@@ -20,3 +20,16 @@ assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL s
                    $<TARGET_FILE:assize> SLOW "*.test_it_is_only_read_*")
 set_tests_properties(scenarios_audit_live scenarios_audit_live_slow PROPERTIES
                      ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/scenarios/serve")
+
+# Each reader is compared with the program whose files it reads (compare/comparison.py).
+foreach(name IN ITEMS compose helm image librdkafka spring)
+  assize_script_test(audit_reads_like_${name} SCRIPT compare/${name}_test.py LABEL cli ARGUMENTS
+                     $<TARGET_FILE:assize> recorded)
+  assize_script_test(peers_reads_like_${name} SCRIPT compare/${name}_test.py LABEL peers ARGUMENTS
+                     $<TARGET_FILE:assize> peer)
+  set_tests_properties(peers_reads_like_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 900
+                       ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/peers")
+endforeach()
+foreach(name IN ITEMS assumed clients containers manifests)
+  assize_script_test(audit_${name} SCRIPT ${name}_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+endforeach()

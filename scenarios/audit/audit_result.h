@@ -83,10 +83,12 @@ struct Fix {
 enum class Concern : std::uint8_t {
     kRisk,           // The impact shows a weakness of the configuration.
     kAssumedClient,  // The impact depends on the settings of a client that no input describes.
+    kAssumption,     // The impact depends on assumed racks, or on an assumed error handler.
     /// The fault hit all replicas of a cluster that has SmallCluster::has_safe_settings.
     kBeyondReplication,
-    kRedelivery,  // A group processed records again, as at-least-once delivery allows.
-    kAllowed,     // --allow accepts an impact that would be kRisk or kAssumedClient.
+    kRedelivery,    // A group processed records again, as at-least-once delivery allows.
+    kErrorHandler,  // Spring's default error handler logged a poison record and skipped it.
+    kAllowed,       // --allow accepts an impact that would be kRisk, kAssumedClient or kAssumption.
 };
 
 /// A cell of the audit's table. It describes one kind of impact caused by one kind of fault.
@@ -142,6 +144,9 @@ struct Row {
     std::string why_unchecked = {};
     std::optional<ImpactKind> intended = std::nullopt;  // This impact is not counted.
     bool has_assumption = false;  // True if `description` is also listed as an assumption.
+    /// True if the fault can stop the only replica of a topic. The topic is then unavailable for as
+    /// long as the fault lasts, so the row is not survived even if its simulated fault is short.
+    bool stops_only_replica = false;
 };
 
 /// Returns a sort key that is smaller for a more urgent cell. Risks come first, and among them the

@@ -238,6 +238,11 @@ struct Deployment {
     bool has_known_defaults = true;  // False if the sources describe topics, but no broker.
     std::vector<Orchestration> orchestrations = {};  // Only Kubernetes and Compose provide them.
     std::optional<std::int32_t> stated_brokers = std::nullopt;  // The value of --brokers.
+    bool has_assumed_racks = false;  // True if some Node::rack is a guess.
+    /// Requests for the values that were assumed to be safe, although an unsafe value is usual too.
+    /// Each request names the file or the option that gives the value. While a request is open, the
+    /// audit cannot pass.
+    std::set<std::string> questions = {};
 
     /// Returns the release that determines which features are enabled. This is the older of
     /// `version` and `metadata_version`.

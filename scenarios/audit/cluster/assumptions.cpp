@@ -27,16 +27,14 @@ struct EarlierDefault {
     const char* key;
     const char* value;
 };
-/// Defaults that were different in earlier releases.
-/// Source: Kafka's upgrade notes; KIP-106, KIP-186, KIP-537, KIP-679, KIP-735.
+/// Defaults that were different in earlier releases. The unsafe defaults of earlier producers are
+/// left to questions_about(), because a producer can be newer than its cluster.
+/// Source: Kafka's upgrade notes; KIP-106, KIP-186, KIP-537, KIP-735.
 constexpr EarlierDefault kEarlierDefaults[] = {
     {{0, 11}, model::config::Scope::kBroker, "unclean.leader.election.enable", "true"},
     {{2, 0}, model::config::Scope::kBroker, "offsets.retention.minutes", "1440"},
     {{2, 5}, model::config::Scope::kBroker, "replica.lag.time.max.ms", "10000"},
     {{2, 5}, model::config::Scope::kBroker, "zookeeper.session.timeout.ms", "6000"},
-    {{2, 1}, model::config::Scope::kProducer, "retries", "0"},
-    {{3, 0}, model::config::Scope::kProducer, "acks", "1"},
-    {{3, 0}, model::config::Scope::kProducer, "enable.idempotence", "false"},
     {{3, 0}, model::config::Scope::kConsumer, "session.timeout.ms", "10000"},
 };
 
@@ -109,6 +107,19 @@ void assume_nodes(Deployment& deployment) {
                                is_kraft ? "controllers" : "ZooKeeper servers"));
 }
 
+/// Gives unknown brokers the minimum ISR that is safe for three replicas. Topics with fewer
+/// replicas are at risk with any minimum, and keep Kafka's default.
+void assume_minimum_isr(Deployment& deployment) {
+    if (deployment.has_known_defaults) return;
+    for (Node& node : deployment.nodes) node.config.emplace("min.insync.replicas", "2");
+    for (Topic& topic : deployment.topics) {
+        if (topic.replication_factor < 3) topic.config.emplace("min.insync.replicas", "1");
+    }
+    add_assumption(deployment, Note::Weight::kLoss,
+                   "A topic with three or more replicas has min.insync.replicas=2 instead of "
+                   "Kafka's default, unless an input gives its value.");
+}
+
 void assume_release(Deployment& deployment) {
     const KafkaVersion simulated = deployment.zookeepers > 0 ? KafkaVersion{3, 9} : KafkaVersion{};
     if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
@@ -165,13 +176,6 @@ void assume_earlier_defaults(Deployment& deployment) {
             if (each.scope == kBroker) give(node.config);
         }
         for (Client& client : deployment.clients) {
-            // Do not give the old defaults to an idempotent or transactional producer. In every
-            // release, enabling idempotence overrides the defaults of acks and retries.
-            const auto idempotence = client.config.find("enable.idempotence");
-            if (client.config.contains("transactional.id") ||
-                (idempotence != client.config.end() && idempotence->second == "true")) {
-                continue;
-            }
             const bool is_given = client.source < deployment.sources.size();
             if (is_given && each.scope == client.scope) give(client.config);
         }
@@ -259,10 +263,48 @@ std::optional<WhyDropped> why_dropped(model::config::Release release, model::con
 Deployment with_assumptions(Deployment deployment) {
     deployment.assumed.clear();
     assume_nodes(deployment);
+    assume_minimum_isr(deployment);
     assume_release(deployment);
     assume_earlier_defaults(deployment);
     assume_clients(deployment);
+    // The ids of the replicas say nothing about assumed racks, so spread the replicas evenly.
+    for (Topic& topic : deployment.topics) {
+        if (deployment.has_assumed_racks) topic.assignment.clear();
+    }
     return deployment;
+}
+
+std::set<std::string> questions_about(const Deployment& deployment) {
+    using enum model::config::Scope;
+    std::set<std::string> questions = deployment.questions;
+    if (deployment.nodes.empty() || !deployment.has_known_defaults) {
+        questions.insert(
+            "Add the settings of the brokers, such as min.insync.replicas: pass server.properties "
+            "or the files that deploy the brokers.");
+    }
+    if (deployment.has_assumed_racks) {
+        questions.insert(
+            "Add the rack of each broker: pass each broker's server.properties, or use "
+            "--bootstrap-server.");
+    }
+    if (std::ranges::count(deployment.clients, kProducer, &Client::scope) == 0)
+        questions.insert("Add your producer's file, because acks=1 would lose records.");
+    if (std::ranges::count(deployment.clients, kConsumer, &Client::scope) == 0)
+        questions.insert("Add your consumer's file, because early commits would skip records.");
+    // Since 3.0, Java's producer is idempotent and has acks=all by default. Source: KIP-679.
+    const bool may_be_old =
+        deployment.version ? *deployment.version < KafkaVersion{3, 0} : deployment.zookeepers > 0;
+    for (const Client& client : deployment.clients) {
+        if (!may_be_old || client.scope != kProducer ||
+            client.config.contains("enable.idempotence") ||
+            client.config.contains("transactional.id"))
+            continue;
+        questions.insert(fmt::format(
+            "Add enable.idempotence to {}, because a producer before 3.0 has acks=1 and no "
+            "idempotence by default.",
+            deployment.sources[client.source].path));
+    }
+    return questions;
 }
 
 void assume_weakest_broker(Deployment& deployment) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,6 +18,12 @@ namespace assize::scenarios::audit {
 /// An assumed client comes from no file, so its Client::source is not a valid index in
 /// Deployment::sources. Calling this function on its own result changes only the notes.
 Deployment with_assumptions(Deployment deployment);
+
+/// Returns Deployment::questions together with the questions about the brokers, the racks and the
+/// clients that the inputs do not describe. with_assumptions() chooses the safest usual value for
+/// each of them, so a risk does not depend on these choices, but a pass would.
+/// Requires: `deployment` was not returned by with_assumptions().
+std::set<std::string> questions_about(const Deployment& deployment);
 
 /// If the brokers disagree on a topic default, gives all brokers the least safe value and adds a
 /// note.

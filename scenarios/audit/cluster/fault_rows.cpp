@@ -360,8 +360,7 @@ constexpr RowKind kRowKinds[] = {
      "A stopped group is moved back by 5 records. Duplicates are assumed to be intended.",
      RowNeeds::kNothing, RowPart::kGroup, RowTarget::kSomeNodes, kAssumes},
     {"poison-record", Frequency::kOccasional, "A poison record", &RowFaults::poison_record,
-     "A consumer is assumed to retry a bad record for 20s, and then to use a dead-letter topic.",
-     RowNeeds::kNothing, RowPart::kGroup, RowTarget::kSomeNodes, kAssumes},
+     "{poison}", RowNeeds::kNothing, RowPart::kGroup, RowTarget::kSomeNodes, kAssumes},
     {"lagging-follower-then-crash", Frequency::kOccasional,
      "A crash of the leader while a follower lags", &RowFaults::lagging_follower<RowDeath::kCrash>,
      "{out} crashes for {away}.", RowNeeds::kTwoReplicas},
@@ -421,6 +420,29 @@ bool is_described(const SmallCluster& cluster, RowPart part) {
     return part == kContainers || cluster.without_volume.empty();
 }
 
+bool has_only_spring_groups(const SmallCluster& cluster) {
+    return cluster.spring_groups.size() == cluster.scenario.consumers.size();
+}
+
+std::string poison_description(const SmallCluster& cluster) {
+    const std::string other =
+        " consumer is assumed to retry a bad record for 20s, and then to use a dead-letter topic.";
+    if (cluster.spring_groups.empty()) return "A" + other;
+    return "A Spring listener is assumed to have the default error handler, which tries a bad "
+           "record ten times without a pause, logs it and skips it." +
+           (has_only_spring_groups(cluster) ? "" : " Any other" + other);
+}
+
+/// Returns true if the fault can stop a broker, or separate it from its clients.
+bool stops_broker(const Scenario& scenario, const RowKind& kind) {
+    if (kind.add == &RowFaults::quorum_loss)
+        return sim::contains(format::names_of_voters(scenario), "broker-1");
+    return kind.target != RowTarget::kConsumer && kind.add != &RowFaults::lost_response &&
+           !sim::contains(
+               std::array{RowPart::kContainers, RowPart::kRemote, RowPart::kCloud, RowPart::kGroup},
+               kind.part);
+}
+
 std::string why_not_applicable(const Scenario& scenario, RowKind::Needs needs) {
     using enum RowKind::Needs;
     if (needs == kRacks && simulated_racks(scenario).size() < 2) {
@@ -445,6 +467,7 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
         if (!is_described(cluster, kind.part)) continue;
         Row row{.fault = kind.fault, .subject = kind.subject, .frequency = kind.frequency};
         row.has_assumption = kind.has_assumption;
+        row.stops_only_replica = cluster.has_single_replica && stops_broker(cluster.scenario, kind);
         if (kind.add == &RowFaults::offset_reset) row.intended = ImpactKind::kDuplicated;
         if (!cluster.without_volume.empty() && row.fault.find("restart") != std::string::npos) {
             row.subject += " with new containers";
@@ -457,6 +480,7 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
                      "In some runs the followers are 1s behind, as under load. If the node is a "
                      "coordinator, the consumers also restart."),
             fmt::arg("out", "One follower is cut off until it has left the ISR. Then the leader"),
+            fmt::arg("poison", poison_description(cluster)),
             fmt::arg("away", "1s to " + to_words(lengths.down)),
             fmt::arg("more", "up to " + to_words(lengths.session + sim::Duration::seconds(6))));
         rows.push_back(std::move(row));
@@ -467,8 +491,16 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
 Concern concern_of(const SmallCluster& cluster, std::string_view fault, ImpactKind impact,
                    Duplicates duplicates) {
     using model::config::Scope;
-    if (impact == ImpactKind::kNotRecovered) return Concern::kRisk;
     const RowKind& kind = row_kind_of(fault);
+    if (kind.add == &RowFaults::poison_record) {
+        if (impact == ImpactKind::kSkipped && !cluster.spring_groups.empty())
+            return Concern::kErrorHandler;
+        if (!has_only_spring_groups(cluster)) return Concern::kAssumption;
+    }
+    const Concern risk = kind.needs == RowNeeds::kRacks && cluster.has_assumed_racks
+                             ? Concern::kAssumption
+                             : Concern::kRisk;
+    if (impact == ImpactKind::kNotRecovered) return risk;
     if (kind.target == RowTarget::kAllReplicas && cluster.has_safe_settings)
         return Concern::kBeyondReplication;
     const bool hits_consumer = kind.target == RowTarget::kConsumer;
@@ -485,8 +517,7 @@ Concern concern_of(const SmallCluster& cluster, std::string_view fault, ImpactKi
         impact == ImpactKind::kSkipped || impact == ImpactKind::kTorn)
         client = Scope::kConsumer;
     if (impact == ImpactKind::kFailedSends) client = Scope::kProducer;
-    return client && !cluster.given_clients.contains(*client) ? Concern::kAssumedClient
-                                                              : Concern::kRisk;
+    return client && !cluster.given_clients.contains(*client) ? Concern::kAssumedClient : risk;
 }
 
 Plan plan_of(const SmallCluster& cluster, std::string_view fault, std::uint64_t seed) {

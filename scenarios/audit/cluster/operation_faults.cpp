@@ -112,11 +112,19 @@ void RowFaults::poison_record() {
     TopicPlan& letters = scenario_.topics.emplace_back(scenario_.topics.back());
     letters.name = "dead-letters-of-the-audit";
     for (const ConsumerScenario& each : scenario_.consumers) {
-        add(fault::Poison{.group = *each.group,
-                          .partition = each.topics[0] + "-0",
-                          .policy = model::PoisonPolicy::kDeadLetter,
-                          .retries = 20,
-                          .dead_letter_topic = letters.name});
+        fault::Poison poison{.group = *each.group, .partition = each.topics[0] + "-0"};
+        if (cluster_.spring_groups.contains(*each.group)) {
+            // Spring makes ten attempts without a pause, and 10 ms is the shortest backoff of a
+            // fault. Source: DefaultErrorHandler and SeekUtils.DEFAULT_BACK_OFF in spring-kafka.
+            poison.policy = model::PoisonPolicy::kSkip;
+            poison.retries = 9;
+            poison.backoff = 10_ms;
+        } else {
+            poison.policy = model::PoisonPolicy::kDeadLetter;
+            poison.retries = 20;
+            poison.dead_letter_topic = letters.name;
+        }
+        add(std::move(poison));
     }
     end_ = now_ + 30_s;
 }

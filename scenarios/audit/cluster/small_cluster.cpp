@@ -82,8 +82,11 @@ std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, Kin
 /// scenario that the audit runs.
 class SmallClusterWriter {
 public:
-    explicit SmallClusterWriter(const Deployment& deployment)
+    /// `given` is `deployment` without the assumptions. Both have the same topics in the same
+    /// order.
+    SmallClusterWriter(const Deployment& deployment, const Deployment& given)
         : deployment_(deployment),
+          given_(given),
           topics_(traits_of_topics(deployment)),
           groups_(group_topics(topics_, kMaxGroupsByCleanup)),
           racks_(brokers_by_rack(deployment)),
@@ -117,12 +120,19 @@ private:
     void write_common_settings();
     void write_node(const std::string& name, const Node& node);
     void write_topic(const AlikeTopics& group);
+    std::string describe(const AlikeTopics& group) const;
     void add_group(const AlikeTopics& group, const std::string& simulated);
     void write_clients(model::config::Scope scope);
     void write_client(Client client, const std::string& topic, const std::string& id);
 
     std::string of_brokers(std::string_view key) const {
         return value_in(defaults_, model::config::Scope::kBroker, key);
+    }
+    /// Returns true if the client is a consumer of a Spring application.
+    bool is_listener(const Client& client) const {
+        return client.scope == model::config::Scope::kConsumer &&
+               client.source < given_.sources.size() &&
+               given_.sources[client.source].format == Format::kSpringBoot;
     }
     void say(Note::Weight weight, std::string text) {
         cluster_.assumed.push_back({weight, std::move(text)});
@@ -136,6 +146,7 @@ private:
     }
 
     const Deployment& deployment_;
+    const Deployment& given_;
     const std::vector<TopicTraits> topics_;
     std::vector<AlikeTopics> groups_;
     /// The brokers of each rack. Brokers that are not simulated are removed later.
@@ -176,7 +187,7 @@ void SmallClusterWriter::bound_groups() {
         fmt::format("Only {} of {} groups of topics are simulated, with the weakest of each kind. "
                     "The weakest other topic is {} ({}). Audit again after the changes.",
                     groups_.size(), groups_.size() + rest.size(), cluster_.topics_left_out.front(),
-                    describe_topics(rest.front(), racks_.size() > 1)));
+                    describe(rest.front())));
 }
 
 void SmallClusterWriter::choose_brokers() {
@@ -367,11 +378,24 @@ void SmallClusterWriter::write_topic(const AlikeTopics& group) {
     config_line(own);
 }
 
+/// Describes a group of topics, and marks the values that no input gives.
+std::string SmallClusterWriter::describe(const AlikeTopics& group) const {
+    const std::string text = describe_topics(group, racks_.size() > 1 && !given_.has_assumed_racks);
+    if (given_.has_known_defaults && !given_.nodes.empty()) return text;
+    for (const TopicTraits* topic : group) {
+        if (!topic->listed) return text + " (assumed)";
+        const Topic& given = given_.topics.begin()[topic->listed - deployment_.topics.data()];
+        if (!given.config.contains("min.insync.replicas"))
+            return text + " (min.insync.replicas is assumed)";
+    }
+    return text;
+}
+
 void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& simulated) {
     const TopicTraits& topic = *group.front();
     TopicGroup added{.simulated = simulated,
                      .names = {},
-                     .description = describe_topics(group, racks_.size() > 1),
+                     .description = describe(group),
                      .is_internal = topic.is_internal()};
     for (const TopicTraits* each : group) {
         if (!each->name.empty()) added.names.push_back(each->name);
@@ -383,6 +407,7 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
     if (is_unclean && topic.replicas() >= 3 && !topic.is_internal())
         cluster_.unclean_topics.push_back(topic.name);
     cluster_.has_safe_settings &= !is_unclean && topic.replicas() >= 3 && topic.min_isr() >= 2;
+    cluster_.has_single_replica |= topic.replicas() == 1;
     const std::string name = topic.name.empty() ? "A new topic" : topic.name;
     if (topic.wanted_replicas > std::ssize(brokers_in(deployment_))) {
         say(Note::Weight::kLoss,
@@ -411,7 +436,9 @@ void SmallClusterWriter::add_group(const AlikeTopics& group, const std::string& 
 void SmallClusterWriter::write_clients(model::config::Scope scope) {
     std::vector<const Client*> clients;
     for (const Client& client : deployment_.clients) {
-        const auto is_same = [&](const Client* other) { return other->config == client.config; };
+        const auto is_same = [&](const Client* other) {
+            return other->config == client.config && is_listener(*other) == is_listener(client);
+        };
         if (client.scope != scope || std::ranges::any_of(clients, is_same)) continue;
         clients.push_back(&client);
     }
@@ -453,6 +480,7 @@ void SmallClusterWriter::write_client(Client client, const std::string& topic,
         return config_line(client.config);
     }
     take("group.id");
+    if (is_listener(client)) cluster_.spring_groups.insert("group-" + id);
     const bool is_automatic = take("enable.auto.commit") == "true";
     line(fmt::format("\n[[consumer]]\ngroup = \"group-{}\"", id));
     line("topics", format::Value::of(format::Array{format::Value::of(topic)}));
@@ -488,7 +516,7 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
         return sim::Failure(std::move(errors));
     }
     assume_weakest_broker(whole);
-    SmallCluster cluster = SmallClusterWriter(whole).write();
+    SmallCluster cluster = SmallClusterWriter(whole, deployment).write();
     auto scenario = read_scenario(cluster.file, "audit.toml");
     if (!scenario) {
         // The remaining errors are conflicts between keys. Their line numbers refer to the
@@ -505,6 +533,7 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
     }
     cluster.scenario = std::move(*scenario);
     cluster.release = *whole.version;
+    cluster.has_assumed_racks = deployment.has_assumed_racks;
     cluster.has_safe_settings &= cluster.without_volume.empty();
     cluster.containers = weakest_of(deployment.orchestrations);
     for (const Client& each : deployment.clients) cluster.given_clients.insert(each.scope);

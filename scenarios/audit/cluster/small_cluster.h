@@ -42,6 +42,9 @@ struct SmallCluster {
     /// One topic of each group that has three or more replicas and allows unclean elections. The
     /// empty name stands for new topics.
     std::vector<std::string> unclean_topics = {};
+    bool has_single_replica = false;  // True if a simulated topic has only one replica.
+    bool has_assumed_racks = false;
+    std::set<std::string> spring_groups = {};  // The groups whose members are Spring listeners.
 };
 
 /// Builds the small cluster that represents a deployment.

@@ -72,6 +72,9 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
             with_concern(Concern::kBeyondReplication), " does not count as a risk");
     add("Some impacts of ", with_concern(Concern::kAssumedClient),
         " depend on a client that the audit assumed. Add the files of your clients to test them");
+    add("Some impacts of ", with_concern(Concern::kAssumption), " depend on an assumption");
+    add("Spring's default error handler logs and skips the record in ",
+        with_concern(Concern::kErrorHandler), ", which does not count as a risk");
     add("--allow accepts impacts of ", with_concern(Concern::kAllowed));
     return sentences;
 }
@@ -93,6 +96,11 @@ Phrases doubts_about(const AuditResult& result) {
                                      listed(unchecked, 4), why_unchecked));
     }
     if (!untried.empty()) doubts.push_back("There is no result for " + listed(untried, 4) + ".");
+    if (std::ranges::any_of(result.rows, &Row::stops_only_replica)) {
+        doubts.push_back(
+            "A topic with one replica is unavailable for as long as its broker is down, so it "
+            "survives no crash or restart.");
+    }
     if (!result.topics_left_out.empty()) {
         doubts.push_back("These topics were not simulated: " + listed(result.topics_left_out, 4) +
                          ".");
@@ -101,16 +109,24 @@ Phrases doubts_about(const AuditResult& result) {
     return doubts;
 }
 
+/// Returns true if a question is open, and if --allow does not accept every possible answer.
+bool has_questions(const AuditResult& result) {
+    const auto is_allowed = [&](ImpactKind impact) { return result.policy.allows(impact); };
+    return !result.deployment.questions.empty() && !result.policy.allows_unchecked() &&
+           !std::ranges::all_of(kAllImpacts, is_allowed);
+}
+
 /// Returns true if one of doubts_about() is not accepted by --allow.
 bool is_in_doubt(const AuditResult& result) {
     const AuditPolicy& policy = result.policy;
     const auto is_open = [&](const Row& row) {
-        return policy.doubts(row) || (row.runs == 0 && row.not_applicable.empty());
+        return policy.doubts(row) || (row.runs == 0 && row.not_applicable.empty()) ||
+               (row.stops_only_replica && !policy.allows(ImpactKind::kWriteOutage));
     };
     const auto is_allowed = [&](const KnownBug& bug) {
         return policy.named.allowed.contains(bug.caveat);
     };
-    return std::ranges::any_of(result.rows, is_open) ||
+    return std::ranges::any_of(result.rows, is_open) || has_questions(result) ||
            std::ranges::any_of(result.deployment.assumed, &Note::doubts_cluster) ||
            (!result.topics_left_out.empty() && !policy.allows_unchecked()) ||
            !std::ranges::all_of(result.known_bugs, is_allowed);
@@ -176,7 +192,8 @@ Conclusion result_line(const AuditResult& result, const std::vector<CellPosition
     }
     if (std::ranges::none_of(result.rows, &Row::runs))
         return {kUndecided, kUnsure, "UNDECIDED", "No run ended with a verdict"};
-    if (!result.is_completed || starts_with(Concern::kAssumedClient) || is_in_doubt(result))
+    if (!result.is_completed || starts_with(Concern::kAssumedClient) ||
+        starts_with(Concern::kAssumption) || is_in_doubt(result))
         return {kUndecided, kUnsure, "UNDECIDED", survival_sentence(result)};
     return {kHeld, kGood, "PASSED", survival_sentence(result)};
 }
@@ -184,7 +201,7 @@ Conclusion result_line(const AuditResult& result, const std::vector<CellPosition
 }  // namespace
 
 bool is_survived(const Row& row) {
-    return row.runs > 0 && row.unchecked == 0 &&
+    return row.runs > 0 && row.unchecked == 0 && !row.stops_only_replica &&
            std::ranges::all_of(row.cells.values, [](const Cell& cell) {
                return cell.runs == 0 || cell.concern == Concern::kRedelivery;
            });
@@ -201,6 +218,12 @@ Conclusion conclusion_of(const AuditResult& result) {
     // The result line reports the internal error, so the first risk needs its own sentence.
     if (result.broken_run && !places.empty() && places.front().cell().concern == Concern::kRisk)
         details.insert(details.begin(), impact_kind_sentence(result, places.front()) + ".");
+    if (conclusion.label == "UNDECIDED" && has_questions(result)) {
+        details.insert(details.begin(),
+                       fmt::format("The result depends on values that the audit assumed to be "
+                                   "safe. {} To accept the assumptions, use --allow unchecked.",
+                                   fmt::join(result.deployment.questions, " ")));
+    }
     std::int64_t runs = 0;
     for (const Row& row : result.rows) runs += row.runs;
     if (runs > 0 && std::ranges::none_of(result.rows, &Row::unchecked) &&

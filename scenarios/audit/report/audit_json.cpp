@@ -90,8 +90,9 @@ struct AuditJson {
     static Json of(const Cell& cell) {
         return {{"runs", cell.runs},
                 {"groups", cell.groups},
-                {"concern", name_of(cell.concern, {"risk", "assumed-client", "beyond-replication",
-                                                   "redelivery", "allowed"})},
+                {"concern", name_of(cell.concern,
+                                    {"risk", "assumed-client", "assumption", "beyond-replication",
+                                     "redelivery", "error-handler", "allowed"})},
                 {"cause", cell.cause},
                 {"plan", or_null(cell.plan)},
                 {"timeline", or_null(cell.timeline)},
@@ -152,6 +153,7 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
     const Json read{{"sources", AuditJson::of(deployment.sources)},
                     {"version", deployment.version ? Json(deployment.version->text()) : Json()},
                     {"nodes", AuditJson::of(deployment.nodes)},
+                    {"racks_assumed", deployment.has_assumed_racks},
                     {"zookeepers", deployment.zookeepers},
                     {"clients", AuditJson::of(deployment.clients)},
                     {"groups", AuditJson::of(result.groups)}};
@@ -164,6 +166,7 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
                     {"answer", conclusion.sentence},
                     {"read", read},
                     {"assumed", AuditJson::of(deployment.assumed)},
+                    {"questions", deployment.questions},
                     {"ignored", AuditJson::of(deployment.ignored)},
                     {"rows", AuditJson::of(result.rows)},
                     {"all_fixes", result.all_fixes ? AuditJson::of(*result.all_fixes) : Json()},

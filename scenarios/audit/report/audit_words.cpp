@@ -134,7 +134,7 @@ std::string cluster_text(const Deployment& deployment) {
     add(brokers - combined, "broker");
     add(controllers - combined, "controller");
     if (without_volume > 0) parts.push_back(fmt::format("{} without a volume", without_volume));
-    add(std::ssize(racks), "rack");
+    add(std::ssize(racks), deployment.has_assumed_racks ? "assumed rack" : "rack");
     add(deployment.zookeepers, "ZooKeeper server",
         deployment.zookeepers_have_volumes ? "" : " without a volume");
     for (const auto scope : {model::config::Scope::kProducer, model::config::Scope::kConsumer}) {
@@ -226,6 +226,8 @@ std::vector<Advice> advice_of(const AuditResult& result) {
             own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
         } else if (cell.concern == Concern::kRedelivery) {
             own = {0, "Consumers must tolerate records that are delivered again"};
+        } else if (cell.concern == Concern::kErrorHandler) {
+            own = {0, "To keep a bad record, give Spring a DeadLetterPublishingRecoverer"};
         } else if (cell.fix_status == Cell::FixStatus::kNone) {
             own = {0, "No setting helps"};
         } else if (cell.fix_status == Cell::FixStatus::kConflict) {

@@ -91,7 +91,8 @@ std::string cluster_text(const Deployment& deployment);
 /// Describes the grace period, the probes and the advertised address of some brokers.
 std::string orchestration_text(const Orchestration& brokers);
 
-/// Returns true if the row has runs, no unchecked records, and no impact except for redeliveries.
+/// Returns true if the row has runs, no unchecked records, and no impact except for redeliveries,
+/// and if its fault cannot stop the only replica of a topic.
 bool is_survived(const Row& row);
 /// Returns the cells that have an impact, most urgent first.
 std::vector<CellPosition> affected_places(const AuditResult& result);

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "scenarios/audit/cluster/assumptions.h"
 #include "scenarios/audit/cluster/fault_rows.h"
 #include "scenarios/audit/search/examples.h"
 #include "scenarios/audit/search/fix_search.h"
@@ -115,7 +116,7 @@ void Auditor::count_runs() {
         for (const ImpactKind impact : kAllImpacts) {
             Cell& cell = row.cells[impact] = {};
             cell.concern = concern_of(runs_.cluster(), row.fault, impact, duplicates);
-            if (cell.concern <= Concern::kAssumedClient && options_.policy.allows(impact))
+            if (cell.concern <= Concern::kAssumption && options_.policy.allows(impact))
                 cell.concern = Concern::kAllowed;
             std::set<std::string> topics;
             for (const ImpactColumns* run : runs) {
@@ -217,6 +218,7 @@ AuditResult result_before_runs(const Deployment& deployment, const SmallCluster&
     AuditResult result{
         .deployment = deployment, .groups = cluster.groups, .rows = rows_of(cluster)};
     result.topics_left_out = cluster.topics_left_out;
+    result.deployment.questions = questions_about(deployment);
     const auto add = [](std::vector<Note>& notes, const std::vector<Note>& more) {
         notes.insert(notes.end(), more.begin(), more.end());
         sim::stable_sort(notes, {}, &Note::weight);

@@ -75,7 +75,7 @@ class Smallest(Agreement):
 
 class Larger(Agreement):
     def test_fail_on_does_not_fail_a_safe_cluster_for_a_power_loss_of_all_hosts(self):
-        audit = audit_of("--fail-on=lost,skipped", server=SAFE)
+        audit = audit_of("--fail-on=lost,skipped", "--allow=unchecked", server=SAFE)
         self.assertEqual(audit.cells["power-loss-all", "skipped"]["concern"], "beyond-replication")
         self.assert_result(audit, "PASSED", HELD)
         self.assert_examples_fail(audit)
@@ -87,8 +87,11 @@ class Larger(Agreement):
             f"min.insync.replicas=2,flush.messages={1000 + number}\n"
             f"\tTopic: t{number}\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
             for number in range(8))
-        audit = audit_of(server=SAFE, topics=topics)
+        audit = audit_of(server=SAFE + "log.dirs=/var/lib/kafka\n", topics=topics,
+                         producer="bootstrap.servers=kafka:9092\nacks=all\n",
+                         consumer="bootstrap.servers=kafka:9092\ngroup.id=g\n")
         self.assertRegex(audit.done.stdout, r"topics\swere\snot\ssimulated")
+        self.assertEqual(audit.json["questions"], [])
         self.assert_result(audit, "UNDECIDED", UNDECIDED)
 
     def test_the_example_of_a_weak_producer_passes_with_the_printed_fix(self):

@@ -25,7 +25,7 @@ TEST(SmallCluster, clients_alone_get_a_sound_cluster_and_that_is_said) {
     const SmallCluster cluster =
         valid_cluster_of({.sources = {{"producer.properties", Format::kJavaClient}},
                           .clients = {{Scope::kProducer, 0, {{"acks", "1"}}}}});
-    EXPECT_EQ(cluster.groups[0].description, "3 replicas, min.insync.replicas=2, delete");
+    EXPECT_EQ(cluster.groups[0].description, "3 replicas, min.insync.replicas=2, delete (assumed)");
     EXPECT_EQ(cluster.scenario.producers[0].config.at("acks"), "1");
     EXPECT_EQ(cluster.scenario.consumers[0].config.at("auto.offset.reset"), "latest");
     const std::string notes = joined_notes(cluster.assumed);
@@ -44,7 +44,7 @@ TEST(SmallCluster, an_early_release_has_its_own_defaults_and_a_note_on_what_it_l
     const SmallCluster cluster = valid_cluster_of(deployment);
     EXPECT_EQ(cluster.scenario.cluster.zookeepers, 3);
     EXPECT_EQ(cluster.scenario.cluster.config.at("zookeeper.session.timeout.ms"), "6000");
-    EXPECT_EQ(cluster.scenario.producers[0].config.at("acks"), "1");
+    EXPECT_FALSE(cluster.scenario.producers[0].config.contains("acks"));
     EXPECT_THAT(cluster.assumed[0].text, HasSubstr("Kafka 2.4 is simulated as 3.9"));
     EXPECT_THAT(cluster.assumed[0].text, HasSubstr("KIP-497"));
     EXPECT_THAT(cluster.assumed[0].text, HasSubstr("An upgrade to 4.1"));

@@ -202,7 +202,7 @@ DescribedConfig described_config_of(const rd_kafka_ConfigResource_t* resource) {
         const bool is_own = is_topic ? source == RD_KAFKA_CONFIG_SOURCE_DYNAMIC_TOPIC_CONFIG
                                      : source != RD_KAFKA_CONFIG_SOURCE_DEFAULT_CONFIG;
         if (is_own) config.own[key] = value;
-        if (!is_topic) config.all[key] = value;
+        config.all[key] = value;
     }
     return config;
 }
@@ -231,43 +231,61 @@ sim::Result<void, FileError> AdminClient::connect(
     const auto fail = [&](const std::string& message) {
         return sim::Failure(FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, message});
     };
-    OwnedByLibrdkafka<rd_kafka_conf_t> conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
-    for (const auto& [key, value] :
-         {std::pair{"bootstrap.servers", bootstrap_servers.c_str()},
-          std::pair{"client.id", "assize-audit"}, std::pair{"allow.auto.create.topics", "false"}}) {
-        rd_kafka_conf_set(conf.get(), key, value, nullptr, 0);
-    }
+    LibrdkafkaConf conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    rd_kafka_conf_set(conf.get(), "client.id", "assize-audit", nullptr, 0);
     if (command_config) TRY(apply_command_config(*conf, *command_config));
-    rd_kafka_conf_set_log_cb(conf.get(), nullptr);
-    rd_kafka_conf_set_error_cb(conf.get(), on_error);
-    rd_kafka_conf_set_opaque(conf.get(), this);
-    // Use a producer handle without idempotence, because it sends no requests by itself and joins
-    // no group.
-    std::array<char, 512> error{};
-    handle_.reset(rd_kafka_new(RD_KAFKA_PRODUCER, conf.get(), error.data(), error.size()));
-    if (!handle_) return fail(error.data());
-    static_cast<void>(conf.release());  // The handle now owns the configuration.
+    if (const auto done = create_handle(bootstrap_servers, std::move(conf)); !done) {
+        return fail(done.error());
+    }
 
     const os::Stopwatch stopwatch;
     const auto now_ms = [&] { return stopwatch.elapsed_ns() / 1'000'000; };
-    for (std::int64_t end = kConnectTimeoutMs; !is_rejected_ && now_ms() < end;) {
+    for (std::int64_t end = kConnectTimeoutMs; now_ms() < end;) {
         const rd_kafka_metadata_t* brokers = nullptr;
         if (!rd_kafka_metadata(handle_.get(), 0, nullptr, &brokers, kProbeTimeoutMs)) {
             rd_kafka_metadata_destroy(brokers);
             rd_kafka_poll(handle_.get(), 0);
-            reason_.clear();
+            connections_->problem = {};
+            if (connections_->relay) connections_->relay->forget_problem();
             return {};
         }
-        rd_kafka_poll(handle_.get(), 0);
-        if (are_all_down_) end = std::min(end, now_ms() + kOtherAddressesMs);
+        if (poll_problem().is_rejection) return fail(with_reason("the login failed"));
+        if (connections_->are_all_down) end = std::min(end, now_ms() + kOtherAddressesMs);
     }
-    if (is_rejected_) return fail(with_reason("the login failed"));
     const std::string message = with_reason("no broker has answered") +
                                 "; check the address, and the settings in --command-config";
     // Leak the handle. One of its threads may be waiting for a DNS server, and destroying the
     // handle would block until that thread ends.
-    if (!are_all_down_) static_cast<void>(handle_.release());
+    if (!connections_->are_all_down) {
+        if (connections_->relay) connections_->relay->stop();
+        static_cast<void>(handle_.release());
+        static_cast<void>(connections_.release());
+    }
     return fail(message);
+}
+
+sim::Result<void, std::string> AdminClient::create_handle(const std::string& bootstrap_servers,
+                                                          LibrdkafkaConf conf) {
+    rd_kafka_conf_set_log_cb(conf.get(), nullptr);
+    if (ScramRelay::is_needed(*conf)) {
+        conf = TRY(connections_->relay.emplace().take_over(std::move(conf)));
+        rd_kafka_conf_set_log_cb(conf.get(), nullptr);
+        rd_kafka_conf_set_connect_cb(conf.get(), [](int socket, const sockaddr* address, int size,
+                                                    const char* name, void* own) {
+            return static_cast<Connections*>(own)->relay->connect(socket, address, size, name);
+        });
+    }
+    rd_kafka_conf_set(conf.get(), "bootstrap.servers", bootstrap_servers.c_str(), nullptr, 0);
+    rd_kafka_conf_set(conf.get(), "allow.auto.create.topics", "false", nullptr, 0);
+    rd_kafka_conf_set_error_cb(conf.get(), on_error);
+    rd_kafka_conf_set_opaque(conf.get(), connections_.get());
+    // Use a producer handle without idempotence, because it sends no requests by itself and joins
+    // no group.
+    std::array<char, 512> error{};
+    handle_.reset(rd_kafka_new(RD_KAFKA_PRODUCER, conf.get(), error.data(), error.size()));
+    if (!handle_) return sim::Failure<std::string>(error.data());
+    static_cast<void>(conf.release());  // The handle now owns the configuration.
+    return {};
 }
 
 sim::Result<AdminClient::Metadata, std::string> AdminClient::metadata() {
@@ -316,19 +334,25 @@ sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
     return configs;
 }
 
-void AdminClient::on_error(rd_kafka_t*, int code, const char* reason, void* self) {
-    AdminClient& client = *static_cast<AdminClient*>(self);
+void AdminClient::on_error(rd_kafka_t*, int code, const char* reason, void* connections) {
+    Connections& own = *static_cast<Connections*>(connections);
     if (code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN) {
-        client.are_all_down_ = true;
-    } else if (!client.is_rejected_) {
-        client.reason_ = reason;
-        client.is_rejected_ = code == RD_KAFKA_RESP_ERR__AUTHENTICATION;
+        own.are_all_down = true;
+    } else if (!own.problem.is_rejection) {
+        own.problem = {reason, code == RD_KAFKA_RESP_ERR__AUTHENTICATION};
     }
 }
 
-std::string AdminClient::with_reason(const std::string& failure) {
+// Prefers the relay's problem, because librdkafka sees only that the relay has closed a connection.
+ScramRelay::Problem AdminClient::poll_problem() {
     rd_kafka_poll(handle_.get(), 0);
-    return reason_.empty() ? failure : fmt::format("{}: {}", failure, reason_);
+    auto relayed = connections_->relay ? connections_->relay->problem() : ScramRelay::Problem();
+    return relayed.reason.empty() ? connections_->problem : relayed;
+}
+
+std::string AdminClient::with_reason(const std::string& failure) {
+    const std::string reason = poll_problem().reason;
+    return reason.empty() ? failure : fmt::format("{}: {}", failure, reason);
 }
 
 }  // namespace assize::scenarios::audit

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/config/values.h"
+#include "scenarios/audit/live/scram_relay.h"
 #include "scenarios/plan/format/file_error.h"
 #include "sim/non_copyable.h"
 #include "sim/result.h"
@@ -19,7 +20,7 @@ struct DescribedConfig {
     std::string name;
     /// The settings that are set explicitly. For a broker, they include cluster-wide settings.
     model::config::Settings own = {};
-    /// All settings of a broker, including the defaults. For a topic, this map is empty.
+    /// All settings, including the defaults and those that a topic inherits from the brokers.
     model::config::Settings all = {};
 };
 
@@ -41,12 +42,20 @@ public:
         rd_kafka_ResourceType_t type, const std::vector<std::string>& names);
 
 private:
-    static void on_error(rd_kafka_t*, int code, const char* reason, void* self);
+    /// The data that librdkafka's callbacks use. It must outlive the handle.
+    struct Connections {
+        ScramRelay::Problem problem;  // The most recent connection error.
+        bool are_all_down = false;
+        std::optional<ScramRelay> relay;
+    };
+
+    sim::Result<void, std::string> create_handle(const std::string& bootstrap_servers,
+                                                 LibrdkafkaConf conf);
+    static void on_error(rd_kafka_t*, int code, const char* reason, void* connections);
+    ScramRelay::Problem poll_problem();
     std::string with_reason(const std::string& failure);
 
-    std::string reason_;  // The most recent connection error.
-    bool is_rejected_ = false;
-    bool are_all_down_ = false;
+    std::unique_ptr<Connections> connections_ = std::make_unique<Connections>();
     std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> handle_{nullptr, rd_kafka_destroy};
 };
 

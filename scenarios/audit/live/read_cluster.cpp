@@ -1,6 +1,7 @@
 #include "scenarios/audit/live/read_cluster.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -70,6 +71,45 @@ void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& r
     }
 }
 
+// Gives safe values to the replication settings that the brokers hide, as managed services do, so
+// that only a setting which was read can cause a risk. Returns these settings as "key=value".
+std::set<std::string> assume_hidden_settings(std::vector<DescribedConfig>& brokers) {
+    if (std::ranges::all_of(brokers, [](const DescribedConfig& each) {
+            return each.all.contains("default.replication.factor") &&
+                   each.all.contains("min.insync.replicas");
+        })) {
+        return {};
+    }
+    const std::string replicas = std::to_string(std::min<std::size_t>(brokers.size(), 3));
+    const std::string in_sync = std::to_string(std::min<std::size_t>(brokers.size(), 2));
+    const model::config::Settings safe = {{"default.replication.factor", replicas},
+                                          {"min.insync.replicas", in_sync},
+                                          {"offsets.topic.replication.factor", replicas},
+                                          {"transaction.state.log.min.isr", in_sync},
+                                          {"transaction.state.log.replication.factor", replicas},
+                                          {"unclean.leader.election.enable", "false"}};
+    std::set<std::string> assumed;
+    for (DescribedConfig& broker : brokers) {
+        for (const auto& [key, value] : safe) {
+            broker.own[key] = sim::value_or(broker.all, key, value);
+            if (!broker.all.contains(key)) assumed.insert(key + "=" + value);
+        }
+    }
+    return assumed;
+}
+
+// Returns the settings of a topic. If the brokers hide their defaults, the result includes the
+// inherited settings that affect data loss.
+model::config::Settings settings_of_topic(const DescribedConfig& topic, const Deployment& cluster) {
+    model::config::Settings settings = topic.own;
+    if (cluster.has_known_defaults) return settings;
+    for (const char* key : {"min.insync.replicas", "unclean.leader.election.enable",
+                            "cleanup.policy", "flush.messages", "flush.ms"}) {
+        if (topic.all.contains(key)) settings[key] = topic.all.at(key);
+    }
+    return settings;
+}
+
 std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata) {
     std::map<std::string, Topic> topics;
     for (const auto& each : std::span(metadata.topics, metadata.topics + metadata.topic_cnt)) {
@@ -99,8 +139,15 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
     for (const auto& it : std::span(all.brokers, all.brokers + all.broker_cnt)) ids.insert(it.id);
     std::vector<std::string> names;
     for (const std::int32_t id : ids) names.push_back(std::to_string(id));
-    auto brokers = TRY(client.describe(RD_KAFKA_RESOURCE_BROKER, names));
-    if (brokers.empty()) return sim::Failure<std::string>("the cluster names no broker");
+    if (names.empty()) return sim::Failure<std::string>("the cluster names no broker");
+    const auto described = client.describe(RD_KAFKA_RESOURCE_BROKER, names);
+    std::vector<DescribedConfig> brokers = described.value_or(std::vector<DescribedConfig>());
+    for (const std::string& name : names) {
+        if (!sim::find_by(brokers, name, &DescribedConfig::name)) brokers.push_back({name});
+    }
+    const std::set<std::string> hidden = assume_hidden_settings(brokers);
+    deployment.has_known_defaults = hidden.empty();
+    const std::string why = described ? "The brokers hide their settings" : described.error();
 
     std::map<std::string, Topic> topics = topics_in(all);
     names.clear();
@@ -109,14 +156,26 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
     for (const DescribedConfig& config : configs) {
         auto topic = topics.extract(config.name);
         if (!topic) continue;
-        for (const auto& [key, value] : config.own) {
+        for (const auto& [key, value] : settings_of_topic(config, deployment)) {
             reading.set(model::config::Scope::kTopic, {key, value, path, 0}, topic.mapped().config);
         }
         deployment.topics.push_back(std::move(topic.mapped()));
     }
     std::ranges::sort(deployment.topics, {}, &Topic::name);
 
-    deployment.version = release_of_broker(brokers.front(), reading);
+    if (hidden.empty()) {
+        deployment.version = release_of_broker(brokers.front(), reading);
+    } else if (deployment.topics.empty()) {
+        return sim::Failure(why + ". The user sees no topic, so there is nothing to audit");
+    } else {
+        reading.doubt_cluster(
+            fmt::format("{}. Only the topics were audited. The release, the racks and the brokers' "
+                        "defaults are unknown. Where a topic shows no value, the audit assumes {}. "
+                        "For a complete audit, pass the brokers' files and the output of "
+                        "kafka-topics --describe.",
+                        why, fmt::join(hidden, ", ")),
+            path, 0);
+    }
     add_brokers_that_are_down(brokers, reading);
     std::vector<Configuration> nodes;
     for (const auto& each : brokers) nodes.push_back(configuration_of_broker(each, path));

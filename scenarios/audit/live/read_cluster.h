@@ -14,11 +14,12 @@ namespace assize::scenarios::audit {
 ///
 /// `command_config` is the path of a properties file with TLS and SASL settings for librdkafka or
 /// Java. After authentication, the function sends only DescribeConfigs requests and Metadata
-/// requests without auto-creation. On success, all librdkafka threads have ended, so the caller may
+/// requests without auto-creation. On success, all threads have ended, so the caller may
 /// fork.
-/// Requires: no InterruptGuard exists, so that Ctrl-C ends the program while it waits.
-/// Fails: the cluster is unreachable, rejects the authentication, or denies a request. The function
-/// fails within ten seconds. The error's path names the option or the file.
+/// If the brokers hide their settings, the result has the topics and a note that doubts the
+/// cluster. Requires: no InterruptGuard exists, so that Ctrl-C ends the program while it waits.
+/// Fails: the cluster is unreachable, rejects the authentication, or does not describe its topics.
+/// The function fails within ten seconds. The error's path names the option or the file.
 sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
                                                 const std::optional<std::string>& command_config);
 

@@ -124,6 +124,13 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     std::vector<Node>& nodes = deployment.nodes;
     const auto present = std::ranges::count_if(nodes, &Node::is_controller);
     if (present >= std::max(quorum.size, 1)) return;
+    if (!quorum.setting &&
+        std::ranges::count(deployment.sources, Format::kLiveCluster, &Source::format) > 0) {
+        return reading.doubt_cluster(
+            "The brokers do not show their controllers or ZooKeeper servers, so it is unknown "
+            "whether the quorum survives the loss of a node.",
+            configurations[0].path, 0);
+    }
     if (!quorum.setting) {
         return reading.reject(configurations[0].path, configurations[0].line,
                               "no node is a controller; expected process.roles with controller, "

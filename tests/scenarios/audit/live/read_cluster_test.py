@@ -13,6 +13,7 @@ import time
 import unittest
 
 import one_cluster
+from managed_service import ManagedService
 from one_cluster import audit, table_of
 from secure_session import PASSWORD, SecureTest, run, settings_in, unpacked
 from serving import PROGRAM, ServeTest, assize
@@ -29,7 +30,7 @@ def understood(test, servers: str, *arguments) -> str:
     path = test.folder / "understood.toml"
     path.unlink(missing_ok=True)
     done = assize("audit", "--bootstrap-server", servers, "--emit-scenario", path,
-                  "--budget", "1s", "-j1", "--out", test.folder / "out", *arguments)
+                  "--runs", 0, "--out", test.folder / "out", *arguments)
     test.assertEqual((done.returncode in (0, 1, 2), "%3|" in done.stderr), (True, False),
                      done.stderr)
     test.assertNotIn(PASSWORD, done.stdout + done.stderr + path.read_text())
@@ -91,12 +92,46 @@ class PlainCluster(ServeTest):
         self.assertEqual(len(set(re.findall(r"'t\d+'", str(result["read"])))), 120)
 
 
+class HiddenBrokers(ServeTest):
+    SAFE = {"min.insync.replicas": 2, "unclean.leader.election.enable": "false"}
+
+    def test_safe_topics_are_undecided_and_the_unknown_settings_are_named(self):
+        service = ManagedService(self, self.SAFE, {"num.partitions": 6})
+        client = self.folder / "client.properties"
+        client.write_text("acks=all\nkey.serializer=Text\n"
+                          "group.id=billing\nenable.auto.commit=false\n")
+        result = audit(self.folder / "out", "--bootstrap-server", address(service), client)
+        self.assertEqual((result["label"], result["exit_code"]), ("UNDECIDED", 2))
+        self.assertIn("orders", str(result["read"]))
+        for words in "Only the topics were audited", "offsets.topic.replication.factor=3", "quorum":
+            self.assertIn(words, str(result["assumed"]))
+
+    def test_a_topic_keeps_its_inherited_settings_whatever_error_the_brokers_return(self):
+        weak = {"min.insync.replicas": 1, "unclean.leader.election.enable": "true"}
+        unknown_topic, not_authorized, invalid_request = 3, 31, 42
+        for error in 0, unknown_topic, not_authorized, invalid_request:
+            scenario = understood(self, address(ManagedService(self, weak, {}, error)))
+            self.assertRegex(scenario, r'unclean.leader.election.enable"? = "?true')
+
+    def test_without_topics_there_is_nothing_to_audit(self):
+        self.assertIn("nothing to audit", refusal(self, address(ManagedService(self, None, {}))))
+
+
 class NoCluster(ServeTest):
     def test_a_closed_port_and_a_silent_one_give_their_reasons(self):
         with socket.create_server(("127.0.0.1", 0)) as silent:
             servers = f"127.0.0.1:{silent.getsockname()[1]}"
             self.assertIn("no broker has answered", refusal(self, servers))
         self.assertIn("Connection refused", refusal(self, servers))
+
+    def test_the_reasons_are_the_same_with_scram(self):
+        path = self.folder / "client.properties"
+        path.write_text("security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-256\n"
+                        f"sasl.username=alice\nsasl.password={PASSWORD}\n")
+        with socket.create_server(("127.0.0.1", 0)) as silent:
+            arguments = f"127.0.0.1:{silent.getsockname()[1]}", "--command-config", path
+            self.assertIn("no broker has answered", refusal(self, *arguments))
+        self.assertIn("Connection refused", refusal(self, *arguments))
 
     def test_ctrl_c_ends_the_wait(self):
         with socket.create_server(("127.0.0.1", 0)) as silent, subprocess.Popen(
@@ -137,6 +172,27 @@ class SecureCluster(SecureTest):
                            "--allow-files", server.config)
             self.assertIn(words, said)
             self.assertNotRegex(said, f"{PASSWORD}|a-wrong-guess")
+
+    def test_plain_and_scram_log_in_without_tls(self):
+        for mechanism in "PLAIN", "SCRAM-SHA-256":
+            server = self.secure(f'protocol = "sasl_plaintext"\nmechanism = "{mechanism}"')
+            self.assert_logs_in(server, server.user("operator") / "java.properties")
+            other = self.changed(server.user("operator"), {f"={mechanism}": "=SCRAM-SHA-512"})
+            self.assertRegex(
+                refusal(self, address(server), "--command-config", other / "java.properties"),
+                f"login failed.*{mechanism}")
+            server.stop()
+
+    def test_scram_works_with_a_client_certificate_and_checks_the_host_name(self):
+        server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-256"\n'
+                             "client_certificates = true")
+        path = server.user("operator") / "librdkafka.properties"
+        self.assert_logs_in(server, path)
+        # This is another spelling of 127.0.0.1, and the certificate does not have it.
+        alias = f"127.1:{server.ports[0]}"
+        self.assertIn("certificate", refusal(self, alias, "--command-config", path))
+        path.write_text(path.read_text() + "ssl.endpoint.identification.algorithm=none\n")
+        self.assertIn("brokers = 3", understood(self, alias, "--command-config", path))
 
     def test_a_certificate_logs_in_from_pem_from_pkcs12_and_from_the_properties_themselves(self):
         server = self.secure('protocol = "ssl"')

@@ -86,9 +86,9 @@ sim::Result<std::string, LoginFailure> SaslServer::on_client_final(std::string_v
         return sim::Failure(LoginFailure::kBadToken);
     }
     nonce_returned_ = fields[1].substr(2);
-    // librdkafka before 2.6.1 puts its own nonce in front once more, and Kafka accepts that.
-    if (!nonce_returned_.ends_with(nonce_sent_) &&
-        options_.bug != PlantedBug::kScramNonceNotChecked) {
+    // Kafka 4 requires equal nonces, so it rejects librdkafka before 2.6.1, which repeats its own
+    // nonce. Kafka 3.9 accepts that, but the model has no SCRAM in ZooKeeper mode.
+    if (nonce_returned_ != nonce_sent_ && options_.bug != PlantedBug::kScramNonceNotChecked) {
         return sim::Failure(LoginFailure::kBadToken);
     }
     const std::string signed_text = fmt::format("{}{}", first_messages_, token.substr(0, end));

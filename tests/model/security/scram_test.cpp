@@ -59,8 +59,9 @@ TEST_F(ScramExchangeTest, a_proof_of_another_password_or_length_is_rejected) {
     EXPECT_EQ(failure_of("c=biws,r=" + nonce_ + ",p=?"), LoginFailure::kBadToken);
 }
 
-TEST_F(ScramExchangeTest, the_final_nonce_must_end_with_that_of_the_server) {
-    EXPECT_EQ(failure_of(final_message("rOprNGfwEbeRWgbNEkqO" + nonce_, salted_)), std::nullopt);
+TEST_F(ScramExchangeTest, the_final_nonce_must_equal_that_of_the_server) {
+    const std::string repeated = final_message("rOprNGfwEbeRWgbNEkqO" + nonce_, salted_);
+    EXPECT_EQ(failure_of(repeated), LoginFailure::kBadToken);
     const std::string forged = final_message("rOprNGfwEbeRWgbNEkqO", salted_);
     EXPECT_EQ(failure_of(forged), LoginFailure::kBadToken);
     EXPECT_EQ(failure_of(forged, PlantedBug::kScramNonceNotChecked), std::nullopt);

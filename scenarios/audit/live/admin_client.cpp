@@ -231,7 +231,7 @@ sim::Result<void, FileError> AdminClient::connect(
     const auto fail = [&](const std::string& message) {
         return sim::Failure(FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, message});
     };
-    LibrdkafkaConf conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    AdminSettings conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
     rd_kafka_conf_set(conf.get(), "client.id", "assize-audit", nullptr, 0);
     if (command_config) TRY(apply_command_config(*conf, *command_config));
     if (const auto done = create_handle(bootstrap_servers, std::move(conf)); !done) {
@@ -265,7 +265,7 @@ sim::Result<void, FileError> AdminClient::connect(
 }
 
 sim::Result<void, std::string> AdminClient::create_handle(const std::string& bootstrap_servers,
-                                                          LibrdkafkaConf conf) {
+                                                          AdminSettings conf) {
     rd_kafka_conf_set_log_cb(conf.get(), nullptr);
     if (ScramRelay::is_needed(*conf)) {
         conf = TRY(connections_->relay.emplace().take_over(std::move(conf)));

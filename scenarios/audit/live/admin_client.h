@@ -50,7 +50,7 @@ private:
     };
 
     sim::Result<void, std::string> create_handle(const std::string& bootstrap_servers,
-                                                 LibrdkafkaConf conf);
+                                                 AdminSettings conf);
     static void on_error(rd_kafka_t*, int code, const char* reason, void* connections);
     ScramRelay::Problem poll_problem();
     std::string with_reason(const std::string& failure);

@@ -82,7 +82,7 @@ bool ScramRelay::is_needed(const rd_kafka_conf_t& conf) {
            librdkafka_setting(conf, "security.protocol").starts_with("sasl_");
 }
 
-sim::Result<LibrdkafkaConf, std::string> ScramRelay::take_over(LibrdkafkaConf conf) {
+sim::Result<AdminSettings, std::string> ScramRelay::take_over(AdminSettings conf) {
     const auto setting = [&](const char* key) { return librdkafka_setting(*conf, key); };
     mechanism_ = *model::security::mechanism_named(setting("sasl.mechanisms"));
     user_ = setting("sasl.username");
@@ -107,7 +107,7 @@ sim::Result<LibrdkafkaConf, std::string> ScramRelay::take_over(LibrdkafkaConf co
         return sim::Failure<std::string>(
             "SCRAM over TLS needs librdkafka 2.6.1, or one that uses the system's OpenSSL");
     }
-    LibrdkafkaConf plain(rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    AdminSettings plain(rd_kafka_conf_new(), rd_kafka_conf_destroy);
     rd_kafka_conf_set(plain.get(), "client.id", client_id_.c_str(), nullptr, 0);
     return plain;
 }

@@ -17,7 +17,7 @@
 
 namespace assize::scenarios::audit {
 
-using LibrdkafkaConf = std::unique_ptr<rd_kafka_conf_t, void (*)(rd_kafka_conf_t*)>;
+using AdminSettings = std::unique_ptr<rd_kafka_conf_t, void (*)(rd_kafka_conf_t*)>;
 
 /// Logs in with SCRAM on behalf of librdkafka. Before 2.6.1, librdkafka repeats its nonce in the
 /// final message, and Kafka 4 rejects that. With the relay, librdkafka uses PLAINTEXT on a socket
@@ -37,7 +37,7 @@ public:
 
     /// Takes over the TLS and SASL settings, and returns the settings for the relay's client.
     /// Requires: `conf` names no broker. Fails: librdkafka rejects the settings.
-    sim::Result<LibrdkafkaConf, std::string> take_over(LibrdkafkaConf conf);
+    sim::Result<AdminSettings, std::string> take_over(AdminSettings conf);
     /// Implements librdkafka's connect_cb. `name` is "host:port". Returns 0 or an errno value.
     int connect(int socket, const sockaddr* address, int size, const std::string& name);
     /// Closes all connections, waits for their threads, and refuses further connections.

@@ -35,17 +35,27 @@ public:
         charge(anchors_[anchor], mark, open_.size());
         add(anchors_[anchor], mark, YAML::NullAnchor);
     }
-    void OnScalar(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
+    void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   const std::string& text) override {
-        add({.kind = Yaml::Kind::kScalar, .text = text}, mark, anchor);
+        if (tag == "tag:yaml.org,2002:null") return OnNull(mark, anchor);
+        add({.kind = Yaml::Kind::kScalar,
+             .text = text,
+             .tag = tag == "?" ? Yaml::Tag::kPlain : known_tag(tag, mark)},
+            mark, anchor);
     }
-    void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
+    void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                          YAML::EmitterStyle::value style) override {
-        open({{.kind = Yaml::Kind::kList}, mark, anchor, style == YAML::EmitterStyle::Flow});
+        open({{.kind = Yaml::Kind::kList, .tag = known_tag(tag, mark)},
+              mark,
+              anchor,
+              style == YAML::EmitterStyle::Flow});
     }
-    void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
+    void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                     YAML::EmitterStyle::value style) override {
-        open({{.kind = Yaml::Kind::kMap}, mark, anchor, style == YAML::EmitterStyle::Flow});
+        open({{.kind = Yaml::Kind::kMap, .tag = known_tag(tag, mark)},
+              mark,
+              anchor,
+              style == YAML::EmitterStyle::Flow});
     }
     void OnSequenceEnd() override { close(); }
     void OnMapEnd() override { close(); }
@@ -65,6 +75,15 @@ private:
         throw YAML::ParserException(mark, why);
     }
 
+    /// Stops at a tag that changes the meaning of its value, such as !vault or !!binary.
+    static Yaml::Tag known_tag(const std::string& tag, const YAML::Mark& mark) {
+        if (tag == "!reset") return Yaml::Tag::kReset;
+        if (tag == "!override") return Yaml::Tag::kOverride;
+        if (tag.size() > 1 && (!tag.starts_with("tag:yaml.org,2002:") || tag.ends_with(":binary")))
+            stop(mark, "this tag is not supported, so write the value itself");
+        return Yaml::Tag::kNone;
+    }
+
     void charge(const Yaml& node, const YAML::Mark& mark, std::size_t depth) {
         bytes_ += sizeof(Yaml) + node.key.size() + node.text.size();
         if (bytes_ > kMaxBytes || depth > kMaxDepth) stop(mark, "too large with its aliases");
@@ -78,6 +97,7 @@ private:
 
     void add(Yaml node, const YAML::Mark& mark, YAML::anchor_t anchor) {
         charge({}, mark, 0);
+        if (node.tag == Yaml::Tag::kReset) node = {.tag = node.tag};
         if (anchor != YAML::NullAnchor) charge(anchors_[anchor] = node, mark, 0);
         node.line = mark.line + 1;
         node.column = mark.column;
@@ -91,12 +111,24 @@ private:
     void close() {
         Open closed = std::move(open_.back());
         open_.pop_back();
-        if (closed.node.kind == Yaml::Kind::kMap) closed.node = paired(closed.node.children);
+        if (closed.node.kind == Yaml::Kind::kMap)
+            closed.node = paired(closed.node.children, closed.node.tag);
         add(std::move(closed.node), closed.mark, closed.anchor);
     }
 
-    static Yaml paired(std::span<Yaml> parts) {
-        Yaml map{.kind = Yaml::Kind::kMap};
+    /// Stops if a repeated key hides a Kubernetes resource or a top-level section.
+    void check_repeated(const Yaml& earlier, const Yaml& later) const {
+        if (later.key != "kind" && (open_.size() > 1 || earlier.children.empty())) return;
+        YAML::Mark mark;
+        mark.line = later.line - 1;
+        mark.column = later.column;
+        stop(mark, "this key repeats the key in line " + std::to_string(earlier.line) +
+                       (later.key == "kind" ? " (two resources need a line --- between them)"
+                                            : " and hides its contents"));
+    }
+
+    Yaml paired(std::span<Yaml> parts, Yaml::Tag tag) const {
+        Yaml map{.kind = Yaml::Kind::kMap, .tag = tag};
         std::map<std::string, std::size_t> indexes;
         std::vector<Yaml> merged;
         for (std::size_t i = 0; i + 1 < parts.size(); i += 2) {
@@ -118,8 +150,9 @@ private:
             value.key = key.text;
             value.line = key.line;
             value.column = key.column;
-            // Helm and docker-compose accept a repeated key, and take its last value.
+            // Helm and kubectl accept a repeated key, and take its last value.
             const auto [index, is_new] = indexes.emplace(key.text, map.children.size());
+            if (!is_new) check_repeated(map.children[index->second], value);
             value.overridden_line = is_new ? 0 : map.children[index->second].line;
             (is_new ? map.children.emplace_back() : map.children[index->second]) = std::move(value);
         }
@@ -191,6 +224,17 @@ private:
     YAML::Mark mark_;
 };
 
+/// Removes the byte order marks that concatenated files have at the start of their first lines.
+std::string without_byte_order_marks(std::string_view text) {
+    constexpr std::string_view kMark = "\n\xEF\xBB\xBF";
+    std::string result;
+    for (std::size_t at; (at = text.find(kMark)) != text.npos;) {
+        result += text.substr(0, at + 1);
+        text.remove_prefix(at + kMark.size());
+    }
+    return result.append(text);
+}
+
 /// Returns true if the line of an error is indented with a tab, which YAML forbids.
 bool has_tab_at(const std::string& text, int line) {
     std::istringstream lines(text);
@@ -223,7 +267,7 @@ sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
         return sim::Failure(FileError{path, 0, 0, "the YAML text has more than 8 MiB"});
     YamlBuilder builder;
     try {
-        std::istringstream stream(is_json ? "" : text);
+        std::istringstream stream(is_json ? "" : without_byte_order_marks(text));
         if (is_json) JsonEvents(text, builder).parse();
         for (YAML::Parser parser(stream); parser.HandleNextDocument(builder);) continue;
     } catch (const YAML::Exception& error) {

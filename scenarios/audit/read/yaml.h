@@ -14,6 +14,9 @@ namespace assize::scenarios::audit {
 /// an alias or a merge key keeps the position of its original definition.
 struct Yaml {
     enum class Kind : std::uint8_t { kNull, kScalar, kList, kMap };
+    /// kPlain is a scalar without quotes or a tag, whose type depends on its text. kReset and
+    /// kOverride are the tags of Docker Compose. A node with kReset is null.
+    enum class Tag : std::uint8_t { kNone, kPlain, kReset, kOverride };
 
     Kind kind = Kind::kNull;
     std::string key = {};             // The node's key, if its parent is a map.
@@ -25,6 +28,7 @@ struct Yaml {
     int column = 0;           // Columns count from 0.
     bool is_in_flow = false;  // True if the node is inside brackets or braces.
     bool is_merged = false;   // True if a merge key added the node to its parent.
+    Tag tag = Tag::kNone;
     /// The line of an earlier entry with the same key, or 0 if there is no such entry.
     int overridden_line = 0;
 
@@ -39,8 +43,9 @@ struct Yaml {
 };
 
 /// Parses a text in YAML or JSON, and returns its non-empty documents.
-/// Fails: the syntax is invalid, or there are too many nodes after aliases are expanded. The error
-/// never quotes the file.
+/// Fails: the syntax is invalid, a tag is unknown, a repeated key hides a resource or a top-level
+/// section, or there are too many nodes after aliases are expanded. The error never quotes the
+/// file.
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
                                                     const std::string& path);
 

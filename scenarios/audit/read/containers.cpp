@@ -1,14 +1,12 @@
 #include "scenarios/audit/read/containers.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <span>
 
-#include "model/config/value.h"
-#include "model/metadata/topic_name.h"
 #include "scenarios/audit/read/places.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit {
 
@@ -23,31 +21,43 @@ struct ContainerImage {
     std::string logs;    // The image's default for log.dirs, or ZooKeeper's data folders.
     bool has_sample_settings = false;
     std::string_view topics_variable = {};  // The variable that lists the topics to create.
-    /// True if the Dockerfile declares the folders in `logs` as a VOLUME.
-    bool declares_volumes = logs == volume;
+    /// True if the Dockerfile declares a VOLUME at `volume`, or at `logs` if `volume` is empty.
+    bool declares_volumes = false;
+    std::string_view files = {};  // See Container::configuration_paths().
 };
 
 // The last entry matches all other images.
-// Source: the Dockerfile and the start script of each image.
+// Source: the Dockerfile and the start script of each image, in these repositories on GitHub.
+//   apache/kafka: docker/jvm/launch, and KafkaDockerWrapper.prepareServerConfigs.
+//   confluentinc/kafka-images: kafka/include/etc/confluent/docker/configure, which always generates
+//     the file, and local/include/etc/confluent/docker/configureDefaults.
+//   bitnami/containers: scripts/kafka/setup.sh, and kafka_initialize in scripts/libkafka.sh.
+//   wurstmeister/kafka-docker: start-kafka.sh.
+//   debezium/container-images: kafka/3.0/docker-entrypoint.sh.
 const ContainerImage kKafkaImages[] = {
-    {"apache/kafka", "KAFKA_", "/var/lib/kafka/data", "/tmp/kafka-logs"},
+    {"apache/kafka", "KAFKA_", "/var/lib/kafka/data", "/tmp/kafka-logs", false, "", true,
+     "/mnt/shared/config/server.properties"},
     {"/cp-kafka: /cp-server: /cp-enterprise-kafka:", "KAFKA_", "/var/lib/kafka/data",
-     "/var/lib/kafka/data"},
-    {"/confluent-local:", "KAFKA_", "/var/lib/kafka/data", "/tmp/kraft-combined-logs", true},
+     "/var/lib/kafka/data", false, "", true},
+    {"/confluent-local:", "KAFKA_", "/var/lib/kafka/data", "/tmp/kraft-combined-logs", true, "",
+     true},
     {"bitnami/kafka: bitnamilegacy/kafka: bitnamisecure/kafka:", "KAFKA_CFG_", "/bitnami/kafka",
-     "/bitnami/kafka/data", true},
+     "/bitnami/kafka/data", true, "", false,
+     "/opt/bitnami/kafka/config/server.properties /bitnami/kafka/config/server.properties "
+     "/opt/bitnami/kafka/conf/server.properties"},
     {"wurstmeister/kafka:", "KAFKA_", "/kafka", "/kafka/kafka-logs-$HOSTNAME", true,
-     "KAFKA_CREATE_TOPICS"},
-    {"debezium/kafka:", "KAFKA_", "/kafka/data", "/kafka/data", true, "CREATE_TOPICS"},
+     "KAFKA_CREATE_TOPICS", true, "/opt/kafka/config/server.properties /config/server.properties"},
+    {"debezium/kafka:", "KAFKA_", "/kafka/data", "/kafka/data", true, "CREATE_TOPICS", true,
+     "/kafka/config/server.properties"},
     {"strimzi/kafka:", "KAFKA_", "/var/lib/kafka/data", "/tmp/kafka-logs", true},
-    {":", "", "", ""},
+    {":", "", "", "", false, "", false, "/mnt/shared/config/server.properties /server.properties"},
 };
 const ContainerImage kZooKeeperImages[] = {
     {"/cp-zookeeper:", "ZOOKEEPER_", "", "/var/lib/zookeeper/data,/var/lib/zookeeper/log", false,
      "", true},
     {"bitnami", "ZOO_", "", "/bitnami/zookeeper"},
     {"wurstmeister/", "", "", "/opt/zookeeper-3.4.13/data"},
-    {"debezium/", "", "", "/zookeeper/data,/zookeeper/txns"},
+    {"debezium/", "", "", "/zookeeper/data,/zookeeper/txns", false, "", true},
     {"k8szk: kubernetes-zookeeper:", "ZK_", "", "/var/lib/zookeeper/data,/var/lib/zookeeper/log"},
     {":", "ZOO_", "", "/data,/datalog"},
 };
@@ -57,21 +67,31 @@ constexpr std::string_view kDebeziumReleases =
     "1.7=2.8 1.8=3.0 1.9=3.2 2.0=3.3 2.2=3.4 2.4=3.5 2.5=3.6 2.6=3.7 3.0=3.9 3.2=4.0 3.3=4.1 "
     "3.5=4.2 3.6=4.3";
 
-/// Bitnami's image normally takes settings from variables named KAFKA_CFG_*. It also accepts the
-/// variables that match these words without the "CFG_".
+/// Bitnami's image normally takes settings from variables named KAFKA_CFG_*. It also accepts these
+/// variables without the "CFG_", and prefers them. OLD=NEW is a variable with another name.
+/// Source: kafka_create_alias_environment_variables in libkafka.sh.
 constexpr std::string_view kBitnamiAliases =
-    "LISTENER _ID PROCESS_ROLES QUORUM_VOTERS REPLICATION_FACTOR MIN_ISR LOG_DIRS "
-    "LOG_FLUSH_INTERVAL "
-    "LOG_RETENTION LOG_SEGMENT_BYTES MESSAGE_MAX_BYTES NUM_PARTITIONS _THREADS SOCKET_ SSL_ "
-    "ZOOKEEPER_CONNECT DELETE_TOPIC_ENABLE AUTO_CREATE_TOPICS_ENABLE";
+    "LOGS_DIRS=LOG_DIRS SEGMENT_BYTES=LOG_SEGMENT_BYTES MAX_MESSAGE_BYTES=MESSAGE_MAX_BYTES "
+    "ZOOKEEPER_CONNECT_TIMEOUT_MS=ZOOKEEPER_CONNECTION_TIMEOUT_MS AUTO_CREATE_TOPICS_ENABLE "
+    "ADVERTISED_LISTENERS BROKER_ID NODE_ID CONTROLLER_QUORUM_VOTERS "
+    "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS PROCESS_ROLES "
+    "DEFAULT_REPLICATION_FACTOR DELETE_TOPIC_ENABLE INTER_BROKER_LISTENER_NAME LISTENERS "
+    "LISTENER_SECURITY_PROTOCOL_MAP LOG_DIRS LOG_FLUSH_INTERVAL_MESSAGES LOG_FLUSH_INTERVAL_MS "
+    "LOG_MESSAGE_FORMAT_VERSION LOG_RETENTION_BYTES LOG_RETENTION_HOURS LOG_SEGMENT_BYTES "
+    "MESSAGE_MAX_BYTES NUM_IO_THREADS NUM_NETWORK_THREADS NUM_PARTITIONS "
+    "NUM_RECOVERY_THREADS_PER_DATA_DIR OFFSETS_TOPIC_REPLICATION_FACTOR "
+    "SOCKET_RECEIVE_BUFFER_BYTES SOCKET_REQUEST_MAX_BYTES SOCKET_SEND_BUFFER_BYTES "
+    "TRANSACTION_STATE_LOG_MIN_ISR TRANSACTION_STATE_LOG_REPLICATION_FACTOR ZOOKEEPER_CONNECT "
+    "ZOOKEEPER_CONNECTION_TIMEOUT_MS";
 /// A variable whose name contains one of these words is not a Kafka setting. Such a variable
 /// configures the container or the JVM.
 constexpr std::string_view kOtherVariables =
     "_OPTS JMX LOG4J TOPICS_SEPARATOR KAFKA_VERSION KAFKA_HOME CLUSTER_ID ENABLE_KRAFT";
 
 const ContainerImage& image_among(std::span<const ContainerImage> images, const std::string& name) {
-    return *std::ranges::find_if(
-        images, [&](const ContainerImage& each) { return has_any_part(name + ":", each.names); });
+    return *std::ranges::find_if(images, [&](const ContainerImage& each) {
+        return has_any_part(name.substr(0, name.find('@')) + ":", each.names);
+    });
 }
 
 std::optional<KafkaVersion> release_of_image(const std::string& image) {
@@ -122,7 +142,7 @@ const ContainerImage& conventions_of(const Container& container, Reading& readin
         return image_among(kKafkaImages, like);
     }
     auto& version = reading.deployment.version;
-    const auto own = release_of_image(image);
+    const auto own = release_of_image(image.substr(0, image.find('@')));
     if (own && version && own != version) {
         reading.assume(Note::Weight::kOutage, "All nodes run the oldest of their releases.",
                        container.path, container.line);
@@ -164,7 +184,8 @@ ErasedBy note_lost_folder(const Container& container, const std::string& folder,
 /// Adds the anonymous volumes of the image, which last only as long as the container.
 Container with_volumes_of(const ContainerImage& image, Container container) {
     if (!image.declares_volumes) return container;
-    for (const std::string& folder : parts_of(image.logs, ','))
+    for (const std::string& folder :
+         parts_of(image.volume.empty() ? image.logs : image.volume, ','))
         container.mounts.emplace(folder, container.mounts.at(""));
     return container;
 }
@@ -216,38 +237,6 @@ void read_broker_storage(const Container& as_written, const ContainerImage& imag
     }
 }
 
-/// Reads a list of topics such as "orders:4:2,prices:1:1:compact".
-void read_created_topics(const Variable& variable, Reading& reading) {
-    const auto& [key, list, path, line] = variable.setting;
-    std::vector<std::string> written;
-    Deployment& deployment = reading.deployment;
-    for (const std::string& each : parts_of(list, has_any_part(list, ",") ? ',' : '\n')) {
-        auto words = parts_of(each, ':');
-        words.resize(std::max<std::size_t>(words.size(), 3));
-        if (words[0].empty()) continue;
-        Topic topic{.name = words[0], .path = path, .line = line};
-        // The whole entry may be an unresolved variable, such as ${TOPICS}. Pass the variable to
-        // count(), which reports it as an error.
-        if (words[1].empty()) words[1] = words[2] = unresolved_in(each);
-        topic.partitions = reading.count({key, words[1], path, line}, 1);
-        topic.replication_factor = static_cast<std::int16_t>(
-            std::min(reading.count({key, words[2], path, line}, 1), 2000));
-        if (words.size() > 3) {
-            reading.set(model::config::Scope::kTopic, {"cleanup.policy", words[3], path, line},
-                        topic.config);
-        }
-        words[2] = fmt::format("{{{}={}}}", topic.name, topic.replication_factor);
-        written.push_back(fmt::format("{}", fmt::join(words, ":")));
-        deployment.topics.push_back(std::move(topic));
-    }
-    const Place place = variable.place.with(fmt::format("{}", fmt::join(written, ",")));
-    for (const std::string& each : written) {
-        deployment.sections.push_back({model::config::Scope::kTopic,
-                                       each.substr(0, each.find(':')),
-                                       {{Change::kReplicationFactor, place}}});
-    }
-}
-
 /// The results of following a container's command.
 struct CommandEffects {
     std::map<std::string, Variable> environment;  // The variables after `export` and `unset`.
@@ -289,6 +278,7 @@ CommandEffects follow_command(const Container& container) {
                                manual_place(fmt::format("In the command of {}, export {}={{value}}",
                                                         container.name, name),
                                             word.path, word.line)});
+            if (verb == "unset" && !word.is_conditional) effects.environment.erase(name);
         } else if (verb != "--config") {
             effects.other_words.push_back(word);
         }
@@ -334,12 +324,17 @@ void check_script(const std::vector<ShellWord>& words, Configuration& node, Read
 std::vector<Variable> settings_of_variables(const Container& container, const ContainerImage& image,
                                             Reading& reading) {
     std::vector<Variable> settings;
-    for (auto [name, variable] : container.environment) {
+    auto all = container.environment;
+    for (const std::string& each :
+         parts_of(image.prefix == "KAFKA_CFG_" ? kBitnamiAliases : "", ' ')) {
+        const auto names = parts_of(each, '=');
+        if (auto alias = all.extract("KAFKA_" + names[0]))
+            all.insert_or_assign(image.prefix + names.back(), alias.mapped());
+    }
+    for (auto& [name, variable] : all) {
         Written& setting = variable.setting;
-        const bool has_prefix = name.starts_with(image.prefix);
-        const bool is_setting = name.starts_with("KAFKA_") &&
-                                !has_any_part(name, kOtherVariables) &&
-                                (has_prefix || has_any_part(name, kBitnamiAliases));
+        const bool is_setting =
+            name.starts_with(image.prefix) && !has_any_part(name, kOtherVariables);
         if (name == image.topics_variable && !name.empty()) {
             read_created_topics(variable, reading);
         } else if (name.ends_with("RACK_COMMAND")) {
@@ -347,12 +342,36 @@ std::vector<Variable> settings_of_variables(const Container& container, const Co
                 {{"broker.rack", "$" + name, setting.path, setting.line}, variable.place});
         } else if (name == "KAFKA_CREATE_TOPICS" || !is_setting) {
             ignore_variable(name, setting.path, setting.line, reading);
-        } else if (!setting.value.empty()) {
-            setting.key = key_of_variable(name.substr(has_prefix ? image.prefix.size() : 6));
+        } else if (!setting.value.empty() || image.names == "apache/kafka") {
+            setting.key = key_of_variable(name.substr(image.prefix.size()));
             settings.push_back(std::move(variable));
         }
     }
     return settings;
+}
+
+/// Removes the settings that the log.dirs of the image's script overrides. These are log.dir, and
+/// a log.dirs that is not from a variable. read_broker_storage() then uses the image's folder.
+void remove_overridden_logs(const std::vector<Variable>& variables, Configuration& node,
+                            Reading& reading) {
+    const bool has_variable = std::ranges::any_of(
+        variables, [](const Variable& each) { return each.setting.key == "log.dirs"; });
+    for (const auto& key : parts_of(has_variable ? "log.dir" : "log.dir log.dirs", ' ')) {
+        const auto removed = node.settings.extract(key);
+        if (!removed) continue;
+        node.section.places.erase(key);
+        reading.ignore(Note::Weight::kLoss,
+                       key + " has no effect, because the image sets log.dirs.",
+                       removed.mapped().path, removed.mapped().line);
+    }
+}
+
+/// Sets the default server.properties of apache/kafka, which is docker/server.properties. Any fix
+/// must be manual, because setting one variable makes the image ignore that whole file.
+void put_apache_defaults(Configuration& node) {
+    node.put_defaults(fmt::format("{} log.dirs=/tmp/kraft-combined-logs", kSampleSettings));
+    node.section.for_other_keys =
+        manual_place("Configure the node fully by variables, with KAFKA_{KEY}={value}", node.path);
 }
 
 /// Returns the variables with the names that the start script of Debezium's image gives them.
@@ -418,6 +437,19 @@ std::string Container::started_file() const {
                : "";
 }
 
+std::vector<std::string> Container::configuration_paths() const {
+    // A path such as ./a or ${HOME}/a is known only by its end.
+    if (const std::string started = started_file(); !started.empty())
+        return {started.substr(started.starts_with("./") ? 1 : started.rfind('}') + 1)};
+    const ContainerImage& known = image_among(kKafkaImages, image);
+    auto paths = parts_of(known.files, ' ');
+    Reading unused;
+    // Apache's image uses its default file only if no variable is a setting.
+    if (known.names == "apache/kafka" && settings_of_variables(*this, known, unused).empty())
+        paths.push_back("/etc/kafka/docker/server.properties");
+    return paths;
+}
+
 Configuration read_kafka_container(Container container, Configuration node, Reading& reading) {
     const ContainerImage& image = conventions_of(container, reading);
     const bool has_file = node.section.for_other_keys.has_value();
@@ -448,6 +480,10 @@ Configuration read_kafka_container(Container container, Configuration node, Read
     for (const auto& [setting, place] : variables) {
         if (uses_variables) node.put(setting, place);
     }
+    // The scripts of all images but Apache's set log.dirs, even in a mounted file.
+    if (uses_variables && image.names != "apache/kafka" &&
+        (!has_file || has_any_part(container.image, "wurstmeister/ debezium/")))
+        remove_overridden_logs(variables, node, reading);
     for (const Written& each : effects.overrides) node.put(each, as_option);
     for (const auto& [setting, place] : variables) {
         if (uses_variables || node[setting.key] == setting.value ||
@@ -460,13 +496,7 @@ Configuration read_kafka_container(Container container, Configuration node, Read
                                            : "server.properties is mounted"),
             setting.path, setting.line);
     }
-    if (node.settings.empty() && image.names == "apache/kafka") {
-        // No setting is given, so the apache/kafka image uses its default server.properties. Any
-        // fix must be manual, because setting one variable makes the image ignore that whole file.
-        node.put_defaults(kSampleSettings);
-        node.section.for_other_keys = manual_place(
-            "Configure the node fully by variables, with KAFKA_{KEY}={value}", node.path);
-    }
+    if (node.settings.empty() && image.names == "apache/kafka") put_apache_defaults(node);
     check_script(effects.other_words, node, reading);
     if (node["zookeeper.connect"].empty() && node["process.roles"].empty()) {
         node.put_defaults("process.roles=broker,controller");
@@ -538,48 +568,6 @@ void read_zookeeper_container(const Container& as_written, std::int32_t count, R
         }
     }
     reading.deployment.sections.push_back(std::move(section));
-}
-
-void read_topics_of_command(const Container& container, Reading& reading) {
-    std::vector<std::string> words;
-    for (const ShellWord& word : container.command)
-        std::ranges::move(parts_of(word.text, '='), std::back_inserter(words));
-    const auto is_tool = [](const std::string& word) { return has_any_part(word, "kafka-topics"); };
-    bool are_all_known = true;
-    for (auto call = std::ranges::find_if(words, is_tool); call != words.end();) {
-        const auto end = std::find_if(call + 1, words.end(), is_tool);
-        const std::span<const std::string> options(std::exchange(call, end), end);
-        if (!sim::contains(options, "--create")) continue;
-        Topic topic{.name = "created-by-" + container.name,
-                    .replication_factor = 0,
-                    .path = container.path,
-                    .line = container.line};
-        // Topics whose names are unknown are different topics.
-        if (const auto& topics = reading.deployment.topics;
-            sim::find_by(topics, topic.name, &Topic::name))
-            topic.name += fmt::format("-{}", topics.size());
-        for (std::size_t i = 0; i + 1 < options.size(); ++i) {
-            const std::string& value = options[i + 1];
-            if (options[i] == "--topic" && model::metadata::is_valid_topic_name(value)) {
-                topic.name = value;
-            } else if (options[i] == "--replication-factor") {
-                const std::int64_t replicas = model::config::read_number(value).value_or(0);
-                topic.replication_factor =
-                    static_cast<std::int16_t>(std::clamp<std::int64_t>(replicas, 0, 2000));
-            } else if (options[i] == "--config" && i + 2 < options.size()) {
-                reading.set(model::config::Scope::kTopic,
-                            {value, options[i + 2], container.path, container.line}, topic.config);
-            }
-        }
-        are_all_known &= topic.replication_factor > 0;
-        if (topic.replication_factor > 0) reading.deployment.topics.push_back(std::move(topic));
-    }
-    if (are_all_known) return;
-    reading.ignore(Note::Weight::kLoss,
-                   fmt::format("The topics that {} creates are not known. Add a file with the "
-                               "output of kafka-topics --describe.",
-                               container.name),
-                   container.path, container.line);
 }
 
 }  // namespace assize::scenarios::audit

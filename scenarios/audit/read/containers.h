@@ -18,7 +18,7 @@ struct Container {
     bool is_in_pod = false;
     bool has_fixed_hostname = false;
     std::vector<ShellWord> command = {};      // Includes the mounted scripts that it runs.
-    std::vector<ShellWord> preparation = {};  // The commands of the pod's init containers.
+    std::vector<ShellWord> preparation = {};  // Init containers, and scripts that run separately.
     std::map<std::string, Variable> environment = {};
     /// Maps each mount path to the event that erases its files, or to std::nullopt if the mount is
     /// persistent. The empty path stands for the container's own file system, and always exists.
@@ -33,6 +33,9 @@ struct Container {
     std::string operator[](const std::string& variable) const;
     /// Returns the file that the command passes to kafka-server-start, or an empty string.
     std::string started_file() const;
+    /// Returns the paths from which the container takes a server.properties, in the order of its
+    /// search. A path can also be the end of a longer path.
+    std::vector<std::string> configuration_paths() const;
 };
 
 /// Returns the configuration that the image builds from its variables and its command. `node`
@@ -50,6 +53,9 @@ void read_zookeeper_settings(const Container& container, const std::string& pref
 /// Returns the end of an error message. It says why none of the containers counts as a broker, and
 /// what the user can do.
 std::string how_to_describe_broker(const std::vector<Container>& containers);
+
+/// Adds the topics in a list such as "orders:4:2,prices:1:1:compact".
+void read_created_topics(const Variable& variable, Reading& reading);
 
 /// Adds the topics that the command creates with `kafka-topics --create` and an explicit
 /// replication factor. Adds a note if the command may also create other topics.

@@ -22,7 +22,7 @@ std::size_t closing_brace(std::string_view text) {
 
 std::vector<ShellWord> shell_words(std::string_view script, const InputFile& file,
                                    const Yaml& node) {
-    const int step = is_block_of_text(file, node) ? 1 : 0;
+    const int step = node.line == 0 || is_block_of_text(file, node) ? 1 : 0;
     std::vector<ShellWord> words;
     std::string word;
     int line = node.line + step, brackets = 0, blocks = 0;
@@ -79,6 +79,7 @@ std::string with_variables(std::string_view text,
         const bool is_set = found && !(rest.starts_with(':') && found->empty());
         rest.remove_prefix(rest.starts_with(':'));
         if (rest.starts_with('+')) {
+            if (!found) reading.defaulted_variables.insert(key);
             if (is_set) result += with_variables(rest.substr(1), variables, reading);
         } else if (!is_set && rest.starts_with('-')) {
             reading.defaulted_variables.insert(key);

@@ -13,7 +13,8 @@ struct ShellWord {
 };
 
 /// Splits a script into words, and drops its comments. A substitution such as $(a b) stays in one
-/// word. `script` is the text of `node`, in which variables may have been expanded.
+/// word. `script` is the text of `node`, in which variables may have been expanded. If `node`
+/// is missing, `script` is the whole file.
 std::vector<ShellWord> shell_words(std::string_view script, const InputFile& file,
                                    const Yaml& node);
 

@@ -193,11 +193,7 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
         lock = os::lock_folder(options->folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
-    auto deployment = read_sources(settings);
-    if (deployment) {
-        for (const auto& note : deployment->assumed)
-            deployment->has_assumed_racks |= note.text.starts_with("The nodes are spread evenly");
-    }
+    const auto deployment = read_sources(settings);
     if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
     for (const std::string& each : deployment->side_files) protect_input(each);
     const auto cluster = small_cluster_of(*deployment);

@@ -98,6 +98,7 @@ PLACES = [
       for place in ("scenarios/serve/http/", "scenarios/serve/sockets/mailbox.cpp")),
     ("thread", "scenarios/serve/app/virtual_time_runner.",
      "a thread has only one simulation, and the two threads take turns"),
+    ("thread", "scenarios/audit/live/scram_relay.", "it serves librdkafka's own threads"),
     ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
     ("thread", "tests/bench/proxy_report.cpp", "a caller stands for a JVM beside the loop"),
     ("random", "scenarios/serve/http/access.cpp", "the token must not follow from the seed"),

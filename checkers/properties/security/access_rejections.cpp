@@ -85,7 +85,11 @@ AccessRejection explain_login(const model::LoginFailed& event, std::string_view 
                                                  : "correct the client's password, or set it with "
                                                    "kafka-configs --alter --entity-type users");
         case kBadToken:
-            return login("it sent an invalid SASL message" + detail, "update the client");
+            return login("it sent an invalid SASL message" + detail,
+                         event.detail.starts_with("SCRAM")
+                             ? "update the client; librdkafka before 2.6.1 repeats its SCRAM "
+                               "nonce, which Kafka 4 rejects"
+                             : "update the client");
         case kLoginExpired: break;
     }
     return {.principal = user,

@@ -287,10 +287,6 @@ std::set<std::string> questions_about(const Deployment& deployment) {
             "Add the rack of each broker: pass each broker's server.properties, or use "
             "--bootstrap-server.");
     }
-    if (std::ranges::count(deployment.clients, kProducer, &Client::scope) == 0)
-        questions.insert("Add your producer's file, because acks=1 would lose records.");
-    if (std::ranges::count(deployment.clients, kConsumer, &Client::scope) == 0)
-        questions.insert("Add your consumer's file, because early commits would skip records.");
     // Since 3.0, Java's producer is idempotent and has acks=all by default. Source: KIP-679.
     const bool may_be_old =
         deployment.version ? *deployment.version < KafkaVersion{3, 0} : deployment.zookeepers > 0;

@@ -270,8 +270,9 @@ void add_topic(const InputFile& file, const Yaml& declaration, const std::string
     topic.replication_factor = static_cast<std::int16_t>(
         std::min(number(replicas_key, "default.replication.factor"), kMaxNodesRead));
     if (!declaration[replicas_key] && reading.deployment.nodes.empty()) {
+        topic.replication_factor = 3;
         reading.assume(Note::Weight::kLoss,
-                       "A topic that sets no replication factor has one replica.", file.path,
+                       "A topic that sets no replication factor has three replicas.", file.path,
                        declaration.line);
     }
     if (name.empty()) reading.reject(file.path, declaration.line, "the topic has no name");
@@ -290,6 +291,7 @@ void assume_three_racks(std::string_view reason, const std::string& path, int li
                         Reading& reading) {
     int brokers = 0;
     int controllers = 0;
+    reading.deployment.has_assumed_racks = true;
     for (Node& node : reading.deployment.nodes) {
         int& turn = node.is_broker() ? brokers : controllers;
         node.rack = fmt::format("rack-{}", turn++ % 3 + 1);
@@ -353,6 +355,13 @@ void match_brokers_with_replicas(Reading& reading) {
             Node added = *std::ranges::find_if(nodes, &Node::is_broker);
             added.roles = ProcessRoles::kBroker;
             idle = nodes.insert(nodes.end(), added);
+            deployment.has_assumed_racks |= added.rack.has_value();
+            // The replicas disprove the number of brokers that was inferred from the brokers'
+            // files.
+            std::erase_if(deployment.assumed, [](const Note& note) {
+                return note.text.starts_with("The number of brokers is") ||
+                       note.text.starts_with("The cluster has only the");
+            });
         }
         idle->id = id;
         reading.assume(Note::Weight::kLoss,

@@ -61,6 +61,7 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
                               "replication factors. To be exact, use --brokers.",
                               brokers),
             path);
+    reading.deployment.has_assumed_racks |= added.rack && brokers > files;
     if (added.rack && files == 1 && brokers > 1) {
         assume_three_racks("broker.rack is known for only one broker", path, 0, reading);
     }
@@ -81,6 +82,8 @@ void read_server_properties(const std::vector<InputFile>& files, Reading& readin
             node["controller.quorum.bootstrap.servers"].empty() && node["process.roles"].empty()) {
             node.put_defaults("controller.quorum.bootstrap.servers=a,b,c");
             node.settings.erase("controller.quorum.voters");
+            reading.deployment.questions.insert(
+                "Add controller.quorum.voters or zookeeper.connect to " + file.path + ".");
             reading.assume(Note::Weight::kLoss,
                            "The cluster has 3 controllers, since the file names neither "
                            "controllers nor ZooKeeper.",

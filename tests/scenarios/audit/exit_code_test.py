@@ -75,7 +75,7 @@ class Smallest(Agreement):
 
 class Larger(Agreement):
     def test_fail_on_does_not_fail_a_safe_cluster_for_a_power_loss_of_all_hosts(self):
-        audit = audit_of("--fail-on=lost,skipped", "--allow=unchecked", server=SAFE)
+        audit = audit_of("--fail-on=lost,skipped", server=SAFE)
         self.assertEqual(audit.cells["power-loss-all", "skipped"]["concern"], "beyond-replication")
         self.assert_result(audit, "PASSED", HELD)
         self.assert_examples_fail(audit)

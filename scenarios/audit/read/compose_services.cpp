@@ -74,9 +74,11 @@ std::vector<Variable> variables_in(const InputFile& file, const Values& fixed, V
         const bool has_value = text[0] == '=' || text[0] == ':';
         if (has_value) text.remove_prefix(1), take(" \t\r"), value = take_env_value(text);
         if (name.empty() || !value || (!has_value && text[0] != '\n')) {
-            reading.reject(file.path, line,
-                           value ? "this line does not set a variable; expected NAME=value"
-                                 : "the closing quote of this value is missing");
+            const auto cause = likely_cause(all, file.path, line);
+            reading.reject(file.path, cause ? cause->line : line,
+                           cause   ? cause->message
+                           : value ? "this line does not set a variable; expected NAME=value"
+                                   : "the closing quote of this value is missing");
             break;
         }
         if (!has_value && !fixed.contains(name)) continue;

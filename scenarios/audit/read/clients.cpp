@@ -14,6 +14,7 @@
 #include "model/config/value.h"
 #include "scenarios/audit/read/places.h"
 #include "scenarios/plan/format/librdkafka_keys.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit {
 
@@ -28,13 +29,12 @@ struct LibrdkafkaValue {
     std::string_view java;
 };
 constexpr LibrdkafkaValue kLibrdkafkaValues[] = {
-    {"auto.offset.reset", "smallest beginning", "earliest"},
-    {"auto.offset.reset", "largest end", "latest"},
+    {"acks", "-1", "all"},
+    {"auto.offset.reset", "smallest", "earliest"},
+    {"auto.offset.reset", "largest", "latest"},
     {"auto.offset.reset", "error", "none"},
-    {"compression.type", "inherit", "none"},
-    {"delivery.timeout.ms connections.max.idle.ms metadata.max.age.ms", "0 -1", "2147483647"},
-    {"enable.idempotence enable.auto.commit enable.auto.offset.store check.crcs", "t 1", "true"},
-    {"enable.idempotence enable.auto.commit enable.auto.offset.store check.crcs", "f 0", "false"},
+    {"delivery.timeout.ms connections.max.idle.ms metadata.max.age.ms auto.commit.interval.ms",
+     "0 -1", "2147483647"},
     {"partition.assignment.strategy", "range range,roundrobin",
      "org.apache.kafka.clients.consumer.RangeAssignor"},
     {"partition.assignment.strategy", "roundrobin roundrobin,range",
@@ -42,6 +42,10 @@ constexpr LibrdkafkaValue kLibrdkafkaValues[] = {
     {"partition.assignment.strategy", "cooperative-sticky",
      "org.apache.kafka.clients.consumer.CooperativeStickyAssignor"},
 };
+
+// Parts of the Java client's keys that librdkafka has had only since a release after 2.0.
+constexpr std::string_view kLaterLibrdkafkaKeys =
+    "group.protocol group.remote retry.backoff.max client.dns metrics.push metadata.recovery";
 
 bool is_among_words(std::string_view words, std::string_view word) {
     return fmt::format(" {} ", words).find(fmt::format(" {} ", word)) != std::string::npos;
@@ -51,9 +55,10 @@ bool is_key_of_java(std::string_view name) {
     return find_key(Scope::kProducer, name) || find_key(Scope::kConsumer, name);
 }
 
+using LibrdkafkaConf = std::unique_ptr<rd_kafka_conf_t, decltype(&rd_kafka_conf_destroy)>;
+
 bool is_key_of_librdkafka(const std::string& name) {
-    const std::unique_ptr<rd_kafka_conf_t, decltype(&rd_kafka_conf_destroy)> conf(
-        rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    const LibrdkafkaConf conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
     // librdkafka knows the two Java keys below, but only in order to reject them. They therefore do
     // not count as librdkafka keys.
     return rd_kafka_conf_set(conf.get(), name.c_str(), "", nullptr, 0) != RD_KAFKA_CONF_UNKNOWN &&
@@ -159,30 +164,72 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
     }
 }
 
-void translate_from_librdkafka(Written& setting) {
-    // librdkafka allows the prefix "topic." on topic-level keys, so remove this prefix. The
-    // "topic.auto.commit" keys keep their prefix, because they apply only to the legacy consumer.
-    constexpr std::string_view kPrefix = "topic.";
-    if (setting.key.starts_with(kPrefix) && !has_any_part(setting.key, "auto.commit") &&
-        is_key_of_librdkafka(setting.key) &&
-        is_key_of_librdkafka(setting.key.substr(kPrefix.size()))) {
-        setting.key.erase(0, kPrefix.size());
-    }
-    if (const LibrdkafkaKey* key = find_librdkafka_key(setting.key)) {
-        setting.key = key->java;
-        const auto number = model::config::read_number(setting.value);
-        if (key->factor != 1 && number && *number >= 0 && *number <= INT32_MAX) {
-            setting.value = std::to_string(*number * key->factor);
-        }
-    }
-    if (setting.key == "linger.ms" && unresolved_in(setting.value).empty()) {
-        setting.value = setting.value.substr(0, setting.value.find('.'));
-    }
+// Returns a value as librdkafka prints it. The keys of topics have no value until one is set.
+std::string value_in_librdkafka(const LibrdkafkaConf& conf, const std::string& name) {
+    char text[512] = "";
+    std::size_t size = sizeof text;
+    rd_kafka_conf_get(conf.get(), name.c_str(), text, &size);
+    return text;
+}
+
+// Converts a value to the Java client's unit and spelling.
+std::string value_for_java(const std::string& key, std::string value, std::int32_t factor) {
+    if (const auto number = model::config::read_number(value); number && factor != 1)
+        value = std::to_string(*number * factor);
+    if (key == "linger.ms") value = value.substr(0, value.find('.'));
+    if (key == "partition.assignment.strategy") std::erase(value, ' ');
     for (const auto& [keys, values, java] : kLibrdkafkaValues) {
-        if (is_among_words(keys, setting.key) && is_among_words(values, setting.value)) {
-            setting.value = java;
-        }
+        if (is_among_words(keys, key) && is_among_words(values, value)) return std::string(java);
     }
+    return value;
+}
+
+// Returns the setting in the Java client's terms, or std::nullopt if it has no such form. The value
+// is parsed by setting it in `conf`. Only simulated keys are set, because others can load code.
+std::optional<Written> translate_from_librdkafka(Written setting, const LibrdkafkaConf& conf,
+                                                 Reading& reading) {
+    const std::string written = setting.key;
+    std::string name = written;
+    // The keys of topics can have this prefix.
+    if (name.starts_with("topic.") && is_key_of_librdkafka(name) &&
+        is_key_of_librdkafka(name.substr(6)))
+        name.erase(0, 6);
+    if (name == "auto.commit.enable" || (name != written && has_any_part(name, "auto.commit"))) {
+        reading.ignore(Note::Weight::kLoss,
+                       fmt::format("{} has no effect on a member of a group, which has "
+                                   "enable.auto.commit and auto.commit.interval.ms.",
+                                   written),
+                       setting.path, setting.line);
+        return std::nullopt;
+    }
+    const LibrdkafkaKey* row = find_librdkafka_key(name);
+    const std::string& key = setting.key = row ? std::string(row->java) : name;
+    const bool has_java_key = is_key_of_java(key) || key == Client::kAutoOffsetStore;
+    const bool is_known = is_key_of_librdkafka(name);
+    // librdkafka's metadata.max.age.ms limits its cache, and does not trigger a refresh.
+    if (is_known && (!has_java_key || name == "metadata.max.age.ms")) {
+        reading.ignored_names["Keys of librdkafka that are not simulated"].insert(name);
+        return std::nullopt;
+    }
+    if (!has_java_key || has_any_part(key, "ssl. sasl. security. bootstrap.") ||
+        (!is_known && has_any_part(key, kLaterLibrdkafkaKeys)) ||
+        (is_known && !unresolved_in(setting.value).empty())) {
+        return setting;
+    }
+    if (rd_kafka_conf_set(conf.get(), written.c_str(), setting.value.c_str(), nullptr, 0) !=
+        RD_KAFKA_CONF_OK) {
+        reading.reject(setting.path, setting.line,
+                       fmt::format("librdkafka rejects {} {}; see its CONFIGURATION.md",
+                                   is_known ? "this value of" : "the Java client's key", written));
+        return std::nullopt;
+    }
+    // add_defaults_of_librdkafka() combines the timeouts. A topic can inherit its compression.
+    if (name == "socket.timeout.ms" || model::config::lowered(setting.value) == "inherit")
+        return std::nullopt;
+    setting.value = key == "compression.type" ? model::config::lowered(setting.value)
+                                              : value_for_java(key, value_in_librdkafka(conf, name),
+                                                               row ? row->factor : 1);
+    return setting;
 }
 
 Section section_of_librdkafka(Scope scope, const InputFile& file) {
@@ -204,12 +251,22 @@ Section section_of_librdkafka(Scope scope, const InputFile& file) {
     return section;
 }
 
-void add_defaults_of_librdkafka(Client& client) {
+void add_defaults_of_librdkafka(Client& client, const LibrdkafkaConf& conf) {
     model::config::Settings& config = client.config;
     const auto has = [&](const char* key, std::string_view value) {
         return config.contains(key) && config[key] == value;
     };
-    if (config.contains("transactional.id")) config.emplace("enable.idempotence", "true");
+    const auto number = [&](const char* key) {
+        return config.contains(key) ? model::config::read_number(config[key]) : std::nullopt;
+    };
+    std::int64_t timeout = std::stoll(value_in_librdkafka(conf, "socket.timeout.ms"));
+    // Source: rd_kafka_conf_finalize() and rd_kafka_topic_conf_finalize().
+    if (config.contains("transactional.id")) {
+        const std::int64_t limit = number("transaction.timeout.ms").value_or(60'000);
+        config.emplace("enable.idempotence", "true");
+        config.emplace("delivery.timeout.ms", std::to_string(limit));
+        if (timeout == 60'000) timeout = limit - 100;
+    }
     if (has("enable.idempotence", "true")) {
         config.emplace("max.in.flight.requests.per.connection", "5");
     }
@@ -221,37 +278,33 @@ void add_defaults_of_librdkafka(Client& client) {
     if (client.scope == Scope::kConsumer) {
         if (!has_session && has("group.protocol", "consumer")) config.erase("session.timeout.ms");
         config.emplace(Client::kAutoOffsetStore, "true");
+        config["request.timeout.ms"] = std::to_string(timeout);
         return;
     }
-    // librdkafka shortens the request timeout to the remaining delivery time of the records.
-    // Imitate this by lowering request.timeout.ms to delivery.timeout.ms minus linger.ms. The
-    // simulated client follows the Java client, which would reject a longer request timeout.
-    const auto number = [&](const char* key) {
-        return config.contains(key) ? model::config::read_number(config[key]) : std::nullopt;
-    };
+    // A write fails at the first of three timeouts: the socket's, the broker's, and the remaining
+    // delivery time of its records. The simulated Java client has one timeout for all three.
     const auto left = number("delivery.timeout.ms").value_or(0) - number("linger.ms").value_or(0);
-    if (left > 0 && left < number("request.timeout.ms").value_or(30'000)) {
-        config["request.timeout.ms"] = std::to_string(left);
-    }
+    timeout = std::min(timeout, number("request.timeout.ms").value_or(30'000));
+    config["request.timeout.ms"] = std::to_string(left > 0 ? std::min(timeout, left) : timeout);
 }
 
 void read_librdkafka_clients(const std::vector<InputFile>& files, Reading& reading) {
     for (const InputFile& file : files) {
+        const LibrdkafkaConf conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
         std::vector<ClientSetting> settings;
-        for (const auto& property : file.properties) {
-            ClientSetting setting = setting_of_property(file, property);
-            translate_from_librdkafka(setting.written);
-            const std::string& key = setting.written.key;
-            if (is_key_of_java(key) || key == Client::kAutoOffsetStore ||
-                !is_key_of_librdkafka(key)) {
-                settings.push_back(std::move(setting));
-            } else {
-                reading.ignored_names["Keys of librdkafka that are not simulated"].insert(key);
-            }
+        // The compression of topics overrides the global compression, whatever their order is.
+        auto properties = file.properties;
+        sim::stable_partition(properties, [](const auto& each) {
+            return !each.key.starts_with("topic.compression.");
+        });
+        for (const auto& property : properties) {
+            const auto [written, place] = setting_of_property(file, property);
+            if (const auto own = translate_from_librdkafka(written, conf, reading))
+                settings.push_back({*own, place});
         }
         for (const auto& [scope, own] : by_kind_of_client(file, settings, reading)) {
             add_defaults_of_librdkafka(
-                add_client(file.source, own, section_of_librdkafka(scope, file), reading));
+                add_client(file.source, own, section_of_librdkafka(scope, file), reading), conf);
         }
         reading.assume(Note::Weight::kOutage,
                        "librdkafka is simulated by Java's client with librdkafka's settings.",

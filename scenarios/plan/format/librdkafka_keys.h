@@ -25,6 +25,7 @@ inline constexpr LibrdkafkaKey kLibrdkafkaKeys[] = {
     {"metadata.max.age.ms", "topic.metadata.refresh.interval.ms"},
     {"reconnect.backoff.ms", "reconnect.backoff.ms", "100"},
     {"reconnect.backoff.max.ms", "reconnect.backoff.max.ms", "10000"},
+    {"connections.max.idle.ms", "connections.max.idle.ms", "2147483647"},
     {"request.timeout.ms", "request.timeout.ms socket.timeout.ms"},
 
     {"acks", "acks request.required.acks", "all"},
@@ -36,10 +37,9 @@ inline constexpr LibrdkafkaKey kLibrdkafkaKeys[] = {
     {"linger.ms", "linger.ms queue.buffering.max.ms", "5"},
     {"batch.size", "batch.size", "1000000"},
     {"buffer.memory", "queue.buffering.max.kbytes", "1073741824", 1024},
-    {"max.request.size", "message.max.bytes"},
+    {"max.request.size", "message.max.bytes", "1000000"},
     {"compression.type", "compression.type compression.codec"},
 
-    {"enable.auto.commit", "enable.auto.commit auto.commit.enable"},
     {"isolation.level", "isolation.level", "read_committed"},
     {"session.timeout.ms", "session.timeout.ms", "45000"},
     {"fetch.max.wait.ms", "fetch.wait.max.ms"},

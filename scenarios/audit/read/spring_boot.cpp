@@ -1,21 +1,18 @@
-// Reads Spring Boot's application.yml and application.properties.
-// Source: KafkaProperties of Spring Boot 3, and its chapter "Externalized Configuration".
+// Turns the properties of a Spring Boot application into the settings of its Kafka clients.
+// Source: KafkaProperties of Spring Boot 3.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "model/config/iso_duration.h"
 #include "model/config/key_text.h"
-#include "scenarios/audit/read/clients.h"
-#include "scenarios/audit/read/places.h"
-#include "sim/stable_sort.h"
+#include "scenarios/audit/read/spring_environment.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::audit {
 
@@ -44,157 +41,73 @@ constexpr std::pair<std::string_view, std::string_view> kSpringProperties[] = {
 };
 constexpr std::string_view kSpringConnectionProperties[] = {
     "bootstrapservers", "clientid", "key", "value", "ssl", "security"};
+constexpr const char* kAckMode = "spring.kafka.listener.ackmode";
 constexpr const char* kUnreadSpringProperties = "Properties of the application that are not read";
-constexpr std::pair<std::string_view, std::int64_t> kSpringUnits[] = {
-    {"ms", 1}, {"s", 1000},     {"m", 60'000},   {"h", 3'600'000}, {"d", 86'400'000},
-    {"b", 1},  {"kb", 1 << 10}, {"mb", 1 << 20}, {"gb", 1 << 30},
-};
+using SpringUnit = std::pair<std::string_view, std::int64_t>;
+constexpr SpringUnit kSpringTimeUnits[] = {{"", 1'000'000},
+                                           {"ns", 1},
+                                           {"us", 1000},
+                                           {"ms", 1'000'000},
+                                           {"s", 1'000'000'000},
+                                           {"m", 60'000'000'000},
+                                           {"h", 3'600'000'000'000},
+                                           {"d", 86'400'000'000'000}};
+constexpr SpringUnit kSpringSizeUnits[] = {
+    {"", 1}, {"B", 1}, {"KB", 1 << 10}, {"MB", 1 << 20}, {"GB", 1 << 30}};
 
-// Normalizes a name for Spring's relaxed binding, in which "Group_ID", "groupId" and "group-id" are
-// all equal.
-std::string relaxed_name(std::string_view name) {
-    std::string relaxed = model::config::lowered(name);
-    std::erase_if(relaxed, [](char each) { return each == '-' || each == '_'; });
-    return relaxed;
+// Reads a whole number with one of the units, and returns their product.
+std::optional<std::int64_t> spring_amount(std::string_view text,
+                                          std::span<const SpringUnit> units) {
+    if (text.starts_with('+')) text.remove_prefix(1);
+    const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+    const auto number = sim::parse_number<std::int64_t>(text.substr(0, digits));
+    const auto unit = std::ranges::find(units, text.substr(digits), &SpringUnit::first);
+    if (!number || unit == units.end() || *number > INT64_MAX / unit->second) return std::nullopt;
+    return *number * unit->second;
 }
 
-// Appends a name to its parent and removes brackets. Both "a[b.c]" and "a.[b.c]" become "a.b.c".
-std::string joined_name(const std::string& parent, std::string name) {
-    std::ranges::replace(name, '[', '.');
-    std::erase(name, ']');
-    return fmt::format("{}", fmt::join(parts_of(parent + "." + name, '.'), "."));
-}
-
-// One YAML document, or the properties between two "#---" lines. The keys are Spring's names.
-struct SpringDocument {
-    const InputFile* file;
-    std::vector<ClientSetting> settings = {};
-    /// The YAML maps of the document, keyed by their relaxed_name(). A properties file has no maps.
-    std::map<std::string, const Yaml*> maps = {};
-    int last_line = 0;  // The document's last line. Used only for a properties file.
-    std::vector<int> repeated_lines = {};  // The properties that a later line overrides.
-
-    // Returns the values of a property that is a YAML list or a comma-separated list.
-    std::vector<std::string> list(std::string_view name) const {
-        std::string values;
-        for (const auto& each : settings) {
-            if (relaxed_name(each.written.key) == name) values += "," + each.written.value;
-        }
-        return parts_of(values, ',');
+// Converts the value of one of kSpringProperties to Kafka's notation.
+// Fails: Spring cannot convert the value. The error describes the expected form.
+sim::Result<std::string, std::string> value_for_kafka(const std::string& key, std::string value) {
+    const std::string low = model::config::lowered(value);
+    if (value.empty() || !unresolved_in(value).empty()) return value;
+    if (key.ends_with(".ms")) {
+        if (const auto duration = model::config::read_iso_duration(value))
+            return std::to_string(*duration / sim::Duration::milliseconds(1));
+        if (const auto time = spring_amount(low, kSpringTimeUnits))
+            return std::to_string(*time / 1'000'000);
+        return sim::Failure(std::string("a whole number and a unit, such as 1500ms, 2s or 5m"));
     }
-
-    bool has(std::string_view prefix) const {
-        return std::ranges::any_of(settings, [&](const ClientSetting& each) {
-            return relaxed_name(each.written.key).starts_with(prefix);
-        });
+    if (has_any_part(key, ".size .memory .bytes")) {
+        std::erase(value, ' ');
+        if (const auto size = spring_amount(value, kSpringSizeUnits)) return std::to_string(*size);
+        return sim::Failure(std::string("a whole number and a unit, such as 512B, 32KB or 1MB"));
     }
-
-    // Returns the place at which to add a property. In YAML, the property goes into the deepest map
-    // that already exists on its path. For example, "a.b.c" goes into the map "a" if "a.b" does not
-    // exist.
-    Place place_for(const std::string& name) const {
-        if (maps.empty()) return {{Edit::Kind::kInsert, name + "={value}", file->path, last_line}};
-        for (auto dot = name.rfind('.'); dot != name.npos; dot = name.rfind('.', dot - 1)) {
-            const auto found = maps.find(relaxed_name(name.substr(0, dot)));
-            if (found == maps.end()) continue;
-            return place_in(*file, *found->second, parts_of(name.substr(dot + 1), '.'));
-        }
-        return place_in(*file, *maps.at(""), {name});
+    if (key == "enable.auto.commit") {
+        if (low == "yes" || low == "on" || low == "1") return std::string("true");
+        if (low == "no" || low == "off" || low == "0") return std::string("false");
     }
-
-    void add(const Yaml& node, const std::string& name) {
-        if (node.kind == Yaml::Kind::kMap && !node.is_in_flow) maps[relaxed_name(name)] = &node;
-        for (const Yaml& child : node.children) add(child, joined_name(name, child.key));
-        if (node.kind != Yaml::Kind::kScalar) return;
-        settings.push_back({{name, node.text, file->path, node.line}, place_in(*file, node, {})});
+    if (low.starts_with("0x") && has_any_part(key, "retries records")) {
+        if (const auto number = sim::parse_number<int>(low.substr(2), 16))
+            return std::to_string(*number);
     }
-};
-
-std::vector<SpringDocument> spring_documents_of(const InputFile& file) {
-    std::vector<SpringDocument> documents;
-    if (!file.documents.empty() && !file.path.ends_with(".properties")) {
-        for (const Yaml& each : file.documents) {
-            documents.push_back({.file = &file, .maps = {{"", &each}}});
-            documents.back().add(each, "");
-        }
-        return documents;
-    }
-    if (file.properties.empty()) return documents;  // The file is empty or has another format.
-    std::string text;
-    for (int line = 1, begin = 0; line <= std::ssize(file.lines); ++line) {
-        const std::string& each = file.lines[static_cast<std::size_t>(line - 1)];
-        text += each + "\n";
-        const bool is_separator = each == "#---" || each == "!---";
-        if (!is_separator && line < std::ssize(file.lines)) continue;
-        documents.push_back({.file = &file, .last_line = line - is_separator});
-        for (auto property : read_properties(text, file.path).value_or(BrokerFile()).properties) {
-            property.line += begin;
-            const std::string value(model::config::trimmed(property.value));
-            documents.back().settings.push_back(
-                {{joined_name("", property.key), value, file.path, property.line},
-                 place_of(file, property)});
-        }
-        for (const int own : overridden_lines(text))
-            documents.back().repeated_lines.push_back(begin + own);
-        text.clear();
-        begin = line;
-    }
-    return documents;
-}
-
-// Returns "prod" for application-prod.yml. Returns an empty string if the name has no profile.
-std::string profile_in_name(const InputFile& file) {
-    constexpr std::string_view kPrefix = "application-";
-    const std::string stem = std::filesystem::path(file.path).stem();
-    return stem.starts_with(kPrefix) ? stem.substr(kPrefix.size()) : "";
-}
-
-// Returns true if a Spring profile expression matches the active profiles.
-// Departs: parentheses are ignored, and & binds more tightly than |.
-bool matches_profiles(const std::string& expression, const std::set<std::string>& active) {
-    return std::ranges::any_of(parts_of(expression, '|'), [&](const std::string& alternative) {
-        return std::ranges::all_of(parts_of(alternative, '&'), [&](std::string name) {
-            const bool is_negated = name.find('!') != name.npos;
-            std::erase_if(name, [](char each) { return std::string_view("!() ").find(each) < 4; });
-            return active.contains(name) != is_negated;
-        });
-    });
+    if (key == "isolation.level" && relaxed_name(value).starts_with("read"))
+        return relaxed_name(value).insert(4, "_");
+    return value;
 }
 
 // The files of one application.
 class SpringApplication {
 public:
-    SpringApplication(std::vector<const InputFile*> files, Reading& reading) : reading_(reading) {
-        // In Spring, a properties file overrides a YAML file, and a profile overrides both.
-        sim::stable_partition(files, [](auto* it) { return !it->path.ends_with(".properties"); });
-        sim::stable_partition(files, [](auto* it) { return profile_in_name(*it).empty(); });
-        std::vector<SpringDocument> all;
-        for (const InputFile* file : files) {
-            for (auto& each : spring_documents_of(*file)) all.push_back(std::move(each));
-        }
-        path_ = files.front()->path;
-        const auto is_conditional = [](const auto& each) { return !conditions_of(each).empty(); };
-        std::ranges::remove_copy_if(all, std::back_inserter(documents_), is_conditional);
-        const std::set<std::string> active = active_profiles(files);
-        documents_.clear();
-        for (const SpringDocument& document : all) {
-            const auto conditions = conditions_of(document);
-            const auto holds = [&](const auto& each) { return matches_profiles(each, active); };
-            if (conditions.empty() || std::ranges::any_of(conditions, holds)) {
-                documents_.push_back(document);
-            } else if (document.has("spring.kafka.")) {
-                inactive_ =
-                    fmt::format("The profile {} is not active (spring.profiles.active is {}).",
-                                fmt::join(conditions, ", "), fmt::join(active, ", "));
-                reading_.ignore(Note::Weight::kLoss, inactive_, document.file->path,
-                                document.settings.front().written.line);
-            }
-        }
-    }
+    SpringApplication(const std::vector<const InputFile*>& files, Reading& reading)
+        : reading_(reading),
+          path_(files.front()->path),
+          loaded_(load_spring_environment(files, reading)) {}
 
     void add_clients() {
         if (!has("spring.kafka.")) {
-            const std::string why = inactive_.empty() ? "" : ". " + inactive_;
+            if (!reading_.errors.empty()) return;
+            const std::string why = loaded_.inactive.empty() ? "" : ". " + loaded_.inactive;
             return reading_.reject(path_, 0, "expected settings below spring.kafka" + why);
         }
         if (has("spring.cloud.stream.")) {
@@ -222,20 +135,24 @@ public:
 private:
     // Adds notes about the Kafka-related properties that add() does not read.
     void note_unread() {
-        for (const SpringDocument& document : documents_) {
-            for (const int line : document.repeated_lines)
-                reading_.ignore_overridden(document.file->path, line);
+        for (const SpringDocument& document : loaded_.documents) {
+            std::map<std::string, std::string> values;
             for (const auto& [own, place] : document.settings) {
                 note_misspelt_section(own);
                 const std::string name = relaxed_name(own.key);
-                if (name == "spring.config.import" || name.starts_with("spring.kafka.streams.")) {
+                if (name.starts_with("spring.kafka.") &&
+                    values.emplace(name, own.value).first->second != own.value) {
+                    reading_.reject(own.path, own.line,
+                                    "an earlier line sets this property with another spelling");
+                }
+                if (name.starts_with("spring.kafka.streams.")) {
                     reading_.ignore(
                         Note::Weight::kLoss,
-                        name.ends_with("import")
-                            ? "Files of spring.config.import are read only if they are given too."
-                            : "Kafka Streams is not simulated: spring.kafka.streams is not read.",
+                        "Kafka Streams is not simulated: spring.kafka.streams is not read.",
                         own.path, own.line);
                 }
+                if (name == kAckMode) continue;
+                ask_about_unread(own);
                 const bool is_read = has_any_part(
                     name, "spring.kafka.producer. spring.kafka.consumer. spring.kafka.properties.");
                 if (has_any_part(name, "kafka") &&
@@ -244,6 +161,25 @@ private:
                 }
             }
         }
+    }
+
+    // Keeps the audit from passing if a client seems to be configured outside spring.kafka.
+    void ask_about_unread(const Written& own) {
+        const std::string name = relaxed_name(own.key);
+        const bool is_of_client =
+            has_any_part(name, "kafka") &&
+            (name.ends_with("acks") || has_any_part(name, "idempotence autocommit auto.commit"));
+        if (name.starts_with("spring.kafka.") ||
+            !(is_of_client || name.starts_with("spring.cloud.stream.")))
+            return;
+        for (const SpringDocument& document : loaded_.documents) {
+            for (const ClientSetting& each : document.settings)
+                if (relaxed_name(each.written.value).find("${" + name) != name.npos) return;
+        }
+        reading_.deployment.questions.insert(fmt::format(
+            "Pass a properties file for each client that {} configures outside spring.kafka, and "
+            "leave those settings out of a copy of that file.",
+            own.path));
     }
 
     // Adds a note for a property such as spring.kafka.prodcuer.acks.
@@ -269,87 +205,16 @@ private:
         return model::config::find_key(scope, key) && !model::config::find_key(other, key);
     }
 
-    static std::vector<std::string> conditions_of(const SpringDocument& document) {
-        for (const char* name : {"spring.config.activate.onprofile", "spring.profiles"}) {
-            if (auto conditions = document.list(name); !conditions.empty()) return conditions;
-        }
-        return parts_of(profile_in_name(*document.file), ',');
-    }
-
-    // Returns the active Spring profiles, which are normally the profiles that the configuration
-    // activates. There is one exception. The user may pass profile files, such as
-    // application-prod.yml. If the configuration activates none of these files' profiles, this
-    // function returns the files' profiles.
-    std::set<std::string> active_profiles(const std::vector<const InputFile*>& files) const {
-        std::set<std::string> active, named;
-        for (const SpringDocument& document : documents_) {
-            for (const char* name : {"spring.profiles.active", "spring.profiles.include"}) {
-                const auto text = fmt::format("{}", fmt::join(document.list(name), ","));
-                for (const auto& each : parts_of(resolved(text).first, ',')) active.insert(each);
-            }
-        }
-        for (const InputFile* file : files) named.insert(profile_in_name(*file));
-        named.erase("");
-        const auto is_active = [&](const std::string& name) { return active.contains(name); };
-        if (!named.empty() && std::ranges::none_of(named, is_active)) return named;
-        return active.empty() ? std::set<std::string>{"default"} : active;
-    }
-
     bool has(std::string_view prefix) const {
-        return std::ranges::any_of(documents_, [&](const auto& each) { return each.has(prefix); });
-    }
-
-    // Expands each placeholder "${name:default}" that can be resolved. A placeholder becomes the
-    // value of the property `name`, or the default if this property is not set. Returns the
-    // expanded text, and the name of the last property for which the default was used.
-    std::pair<std::string, std::string> resolved(std::string text) const {
-        // The limit is needed because properties can refer to each other in a cycle.
-        constexpr int kMaxReplacements = 32;
-        std::string defaulted;
-        for (int round = 0; round < kMaxReplacements; ++round) {
-            const std::size_t begin = text.find("${");
-            if (begin == text.npos) break;
-            std::size_t end = begin + 2;
-            for (int depth = 1; end < text.size(); ++end) {
-                depth += (text[end] == '{') - (text[end] == '}');
-                if (depth == 0) break;
-            }
-            const std::string inner = text.substr(begin + 2, end - begin - 2);
-            const std::string name = inner.substr(0, inner.find(':'));
-            std::optional<std::string> value;
-            for (const SpringDocument& document : documents_) {
-                const auto found = document.list(relaxed_name(name));
-                if (!found.empty()) value = fmt::format("{}", fmt::join(found, ","));
-            }
-            if (end == text.size() || (!value && name == inner)) break;
-            if (!value) defaulted = name;
-            text.replace(begin, end + 1 - begin, value ? *value : inner.substr(name.size() + 1));
-        }
-        return {text, defaulted};
-    }
-
-    // Converts Spring's durations, sizes and enum names to Kafka's notation.
-    static std::string value_for_kafka(std::string_view key, const std::string& value) {
-        std::string low = model::config::lowered(value);
-        if (key.ends_with(".id") || !unresolved_in(value).empty()) return value;
-        if (const auto duration = model::config::read_iso_duration(value)) {
-            return std::to_string(*duration / sim::Duration::milliseconds(1));
-        }
-        const std::size_t digits = std::min(low.find_first_not_of("0123456789"), low.size());
-        for (const auto& [unit, factor] : kSpringUnits) {
-            if (digits == 0 || digits > 9 || low.substr(digits) != unit) continue;
-            return std::to_string(std::stoll(low) * factor);
-        }
-        if (key != "isolation.level") return value;
-        std::ranges::replace(low, '-', '_');
-        return low;
+        return std::ranges::any_of(loaded_.documents,
+                                   [&](const auto& each) { return each.has(prefix); });
     }
 
     // Returns the settings whose names start with `prefix`, and removes the prefix from their keys.
     std::vector<ClientSetting> below(const std::string& prefix) const {
         std::vector<ClientSetting> found;
         const auto depth = std::ranges::count(prefix, '.');
-        for (const SpringDocument& document : documents_) {
+        for (const SpringDocument& document : loaded_.documents) {
             for (ClientSetting each : document.settings) {
                 std::string& key = each.written.key;
                 if (!relaxed_name(key).starts_with(prefix)) continue;
@@ -382,7 +247,7 @@ private:
             reading_.ignored_names[kUnreadSpringProperties].insert(prefix + own.key);
         } else if (!meant.empty()) {
             note_misspelling(prefix + own.key, meant, own);
-        } else if (!begins("properties.")) {
+        } else if (!begins("properties.") && !own.value.empty()) {
             reading_.ignore(Note::Weight::kLoss,
                             fmt::format("{0}{1} has no effect, since Spring Boot has no such "
                                         "property: Kafka's keys belong below {0}properties.",
@@ -395,7 +260,7 @@ private:
     void add(Scope scope, const std::string& prefix) {
         const auto has_kafka = [](const SpringDocument& each) { return each.has("spring.kafka."); };
         const SpringDocument& last =
-            *std::find_if(documents_.rbegin(), documents_.rend(), has_kafka);
+            *std::find_if(loaded_.documents.rbegin(), loaded_.documents.rend(), has_kafka);
         Section section{.scope = scope,
                         .for_other_keys = last.place_for(prefix + "properties.{key}")};
         for (const auto& [name, key] : kSpringProperties) {
@@ -407,33 +272,89 @@ private:
         std::vector<ClientSetting> settings;
         if (scope == Scope::kConsumer) {
             // Spring disables auto-commit by default, and its listener container commits instead.
-            // In every ack-mode, the container commits only after the listener has returned.
             settings.push_back({{"enable.auto.commit", "false", path_, 0},
                                 last.place_for(prefix + "enable-auto-commit")});
         }
-        const auto take = [&](ClientSetting each) {
-            const auto [text, defaulted] = resolved(each.written.value);
-            each.written.value = text;
-            if (!defaulted.empty() && affects_delivery(each.written.key)) {
-                reading_.defaulted_variables.insert(defaulted);
-            }
-            settings.push_back(std::move(each));
-        };
         const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
         for (const ClientSetting& each : below("spring.kafka.properties.")) {
-            if (!is_only_of(other, each.written.key)) take(each);
+            if (each.written.key == "isolation.level") {
+                reading_.ignore(
+                    Note::Weight::kLoss,
+                    "spring.kafka.properties.isolation.level has no effect, because "
+                    "spring.kafka.consumer.isolation-level overrides it even by default.",
+                    each.written.path, each.written.line);
+            } else if (!is_only_of(other, each.written.key)) {
+                settings.push_back(resolved(each));
+            }
         }
+        std::ranges::move(typed_settings(scope, prefix), std::back_inserter(settings));
+        for (const ClientSetting& each : below(prefix + "properties."))
+            settings.push_back(resolved(each));
+        const Client& client =
+            add_client(last.file->source, settings, std::move(section), reading_);
+        if (scope == Scope::kConsumer) check_ack_mode(client);
+    }
+
+    ClientSetting resolved(ClientSetting setting) {
+        const auto [text, defaulted] = loaded_.resolved(setting.written.value);
+        setting.written.value = model::config::trimmed(text);
+        if (!defaulted.empty() && affects_delivery(setting.written.key))
+            reading_.defaulted_variables.insert(defaulted);
+        return setting;
+    }
+
+    // Returns the settings that kSpringProperties lists, with Kafka's keys and values.
+    std::vector<ClientSetting> typed_settings(Scope scope, const std::string& prefix) {
+        std::vector<ClientSetting> settings;
         for (ClientSetting each : below(prefix)) {
+            const std::string name = prefix + each.written.key;
             const auto key = key_of(scope, prefix, each.written);
             if (!key) continue;
             each.written.key = *key;
-            take(each);
-            std::string& value = settings.back().written.value;
-            value = value_for_kafka(*key, value);
-            if (value.empty()) settings.pop_back();
+            // Spring converts the text "1" to a Boolean, but not the YAML number 1.
+            if (*key == "enable.auto.commit" && !each.written.path.ends_with(".properties") &&
+                sim::parse_number<int>(each.written.value)) {
+                reading_.reject(each.written.path, each.written.line,
+                                name + " must be true or false");
+            }
+            Written& own = settings.emplace_back(resolved(each)).written;
+            if (const auto value = value_for_kafka(*key, own.value)) {
+                own.value = *value;
+            } else {
+                reading_.reject(
+                    own.path, own.line,
+                    fmt::format("invalid value of {}; expected {}", name, value.error()));
+                own.value.clear();
+            }
+            // An empty value unsets the property, unless Spring passes it to Kafka as a text.
+            if (own.value.empty() && !has_any_part(*key, "acks compression reset"))
+                std::erase_if(settings, [&](const auto& it) { return it.written.key == *key; });
         }
-        std::ranges::for_each(below(prefix + "properties."), take);
-        add_client(last.file->source, settings, std::move(section), reading_);
+        return settings;
+    }
+
+    // In the manual modes, the listener decides when an offset is committed. In the other modes,
+    // the container commits after the listener has returned.
+    void check_ack_mode(const Client& consumer) {
+        const auto mode = loaded_.find(kAckMode);
+        const std::string name = relaxed_name(loaded_.resolved(mode ? mode->value : "").first);
+        constexpr std::string_view kAutomatic[] = {"",     "record", "batch",
+                                                   "time", "count",  "counttime"};
+        if (std::ranges::count(kAutomatic, name) > 0) return;
+        const auto commit = consumer.config.find("enable.auto.commit");
+        if (name != "manual" && name != "manualimmediate" && unresolved_in(name).empty()) {
+            reading_.reject(mode->path, mode->line,
+                            "invalid ack-mode; expected record, batch, time, count, count_time, "
+                            "manual or manual_immediate");
+        } else if (commit != consumer.config.end() && commit->second == "true") {
+            reading_.reject(mode->path, mode->line,
+                            "Spring rejects a manual ack-mode together with automatic commits");
+        } else {
+            reading_.assume(Note::Weight::kLoss,
+                            "With this spring.kafka.listener.ack-mode, the listener calls "
+                            "acknowledge() only after it has processed the record.",
+                            mode->path, mode->line);
+        }
     }
 
     // Returns false for ids, addresses and security settings, and true for all other keys.
@@ -445,30 +366,34 @@ private:
 
     Reading& reading_;
     std::string path_;
-    /// The documents that apply under the active profiles. A later document overrides an earlier
-    /// document.
-    std::vector<SpringDocument> documents_;
-    // A sentence that names the last profile that was skipped because it is not active. The
-    // sentence is added to the error if no Kafka settings are found.
-    std::string inactive_;
+    SpringEnvironment loaded_;
 };
 
 bool is_spring_file(const InputFile& file) {
-    return std::ranges::any_of(spring_documents_of(file), [](const SpringDocument& each) {
+    const std::vector<SpringDocument> documents = spring_documents_of(file);
+    const bool has_spring_key = std::ranges::any_of(documents, [](const SpringDocument& each) {
         return each.has("spring.kafka.") || each.has("spring.profiles") ||
-               each.has("spring.application.") || each.has("spring.cloud.");
+               each.has("spring.config.") || each.has("spring.application.") ||
+               each.has("spring.cloud.");
+    });
+    const auto profile = profile_in_name(file);
+    if (has_spring_key || !profile) return has_spring_key;
+    // A file with one of Spring's names can have any keys, or only comments. Plain Java programs
+    // use the name application.properties too.
+    if (profile->empty() && kJavaClientReader.recognises(file)) return false;
+    return !documents.empty() || std::ranges::all_of(file.lines, [](std::string_view line) {
+        line = model::config::trimmed(line);
+        return line.empty() || line[0] == '#' || line == "---";
     });
 }
 
-// All files named application* in one folder form one application. Every other file is a separate
+// The files that Spring finds from one folder form one application. Every other file is a separate
 // application.
 void read_spring_files(const std::vector<InputFile>& files, Reading& reading) {
     std::map<std::string, std::vector<const InputFile*>> applications;
-    for (const InputFile& file : files) {
-        const std::filesystem::path path(file.path);
-        const bool is_part = path.stem().string().starts_with("application");
-        applications[is_part ? path.parent_path() : path].push_back(&file);
-    }
+    for (const InputFile& file : files)
+        applications[profile_in_name(file) ? folder_of_application(file) : file.path].push_back(
+            &file);
     for (const auto& [name, own] : applications) SpringApplication(own, reading).add_clients();
 }
 

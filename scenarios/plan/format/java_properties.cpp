@@ -198,8 +198,9 @@ std::optional<int> line_of_other_format(std::string_view text) {
     Lines lines(text);
     while (const auto line = lines.next()) {
         const auto [key, value] = split(line->text);
-        if (find_key(Scope::kBroker, key) || find_key(Scope::kProducer, key) ||
-            find_key(Scope::kConsumer, key)) {
+        const std::string name = unescaped(key).value_or("");
+        if (find_key(Scope::kBroker, name) || find_key(Scope::kProducer, name) ||
+            find_key(Scope::kConsumer, name) || name.starts_with("spring.")) {
             continue;
         }
         const std::size_t after_key = line->text.find_first_not_of(kBlanks, key.size());
@@ -222,7 +223,7 @@ std::vector<int> overridden_lines(std::string_view text) {
     std::vector<int> overridden;
     Lines lines(text);
     while (const auto line = lines.next()) {
-        int& number = latest[std::string(split(line->text).first)];
+        int& number = latest[unescaped(split(line->text).first).value_or("")];
         if (number > 0) overridden.push_back(number);
         number = line->number;
     }

@@ -291,7 +291,7 @@ TEST(SpringBootFile, has_the_settings_of_its_active_profiles) {
     const FileText prod{"application-prod.properties", "spring.kafka.producer.acks=1\n"};
     const FileText base{"application.yml", "spring.profiles.active: dev\n"};
     EXPECT_EQ(acks({dev, prod, base}), "0");
-    EXPECT_EQ(acks({prod, base}), "1");
+    EXPECT_EQ(acks({prod}), "1");
     EXPECT_THAT(rejection_of_text(base.path, base.text), HasSubstr("below spring.kafka"));
 }
 

@@ -219,6 +219,7 @@ Configuration read_broker_service(const ComposeService& service, Reading& readin
 bool is_started(const ComposeService& service, const std::vector<std::string>& profiles) {
     Reading unused;
     const auto own = service.items_of("profiles", unused);
+    if (service.parts.back().node->tag == Yaml::Tag::kReset) return false;
     return own.empty() || sim::contains(profiles, "*") ||
            std::ranges::find_first_of(own, profiles) != own.end();
 }
@@ -249,6 +250,21 @@ std::vector<std::string> active_profiles(const std::vector<ComposeService>& serv
     reading.reject(path, brokers[0]["profiles"].line,
                    "the brokers have different profiles; expected COMPOSE_PROFILES in .env");
     return {"*"};
+}
+
+/// Rejects a voter that is a service which does not start. Any other voter without a service is
+/// assumed to run on another host.
+void check_voters(const Configuration& node, const std::vector<ComposeService>& services,
+                  const std::vector<std::string>& profiles, Reading& reading) {
+    const std::string key = "controller.quorum.voters";
+    for (const ComposeService& each : services) {
+        if (is_started(each, profiles) || node[key].find("@" + each.name + ":") == key.npos)
+            continue;
+        reading.reject(node.settings.at(key).path, node.settings.at(key).line,
+                       fmt::format("{} names {}, which Compose does not start because of !reset or "
+                                   "a profile; expected only voters that run",
+                                   key, each.name));
+    }
 }
 
 void read_compose(const std::vector<InputFile>& files, Reading& reading) {
@@ -285,6 +301,7 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
             read_zookeeper_service(service, reading);
         } else {
             nodes.push_back(read_broker_service(service, reading));
+            check_voters(nodes.back(), services, profiles, reading);
             broker_hosts += fmt::format(" ,{0}: /{0}:", service.name);
         }
     }

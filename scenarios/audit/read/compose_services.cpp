@@ -447,7 +447,6 @@ std::vector<ComposeService> compose_services(const std::vector<InputFile>& files
             apply_tags(part, service->parts, reading);
             std::ranges::move(with_bases(part, 20, variables, reading),
                               std::back_inserter(service->parts));
-            if (node.tag == Yaml::Tag::kReset) services.erase(service);
         }
     }
     for (ComposeService& service : services) {

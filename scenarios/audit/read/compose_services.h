@@ -37,7 +37,7 @@ struct ComposeService {
 
     std::string name;
     /// All definitions of this service, from `extends` and from override files. A later definition
-    /// overrides an earlier definition.
+    /// overrides an earlier definition. A service that !reset removes has only a null definition.
     std::vector<Part> parts;
     std::map<std::string, std::string> variables;  // The variables from the .env file.
     std::set<std::string> volumes_in_memory;       // Named volumes of the type tmpfs or ramfs.

@@ -106,6 +106,11 @@ class Merging(Reading):
         self.read(*self.merged("j: !reset null", self.BASE + "  j: {extends: k}\n"))
         self.assertEqual(len(self.volumes), 1)
 
+    def test_a_removed_voter_is_not_assumed_to_run_elsewhere(self):
+        base = compose(variables="KAFKA_CONTROLLER_QUORUM_VOTERS: '1@k:9093,2@j:9093'")
+        self.assert_rejected(":4:.*names j, which Compose does not start",
+                             *self.merged("j: !reset null", base + "  j: {extends: k}\n"))
+
     def test_the_override_file_next_to_the_file_is_read(self):
         text = f"services:\n  k:\n    environment: {{{TWO}}}\n"
         self.assertEqual(self.read(compose(), {"compose.override.yaml": text})[MIN_ISR], "2")

@@ -182,7 +182,7 @@ TEST(ReadFiles, a_file_that_is_understood_only_in_part_is_rejected) {
         {broker + "    configs: [{source: a, target: /c/server.properties}]\n",
          "f:4:1: the settings"},
         {broker + "include: [more.yml]\n", "f:4:1: an included file"},
-        {"kraft: {enabled: true}\nbroker: {extraEnvVarsCM: own}\n", "f:2:1: the settings are in"},
+        {"kraft: {enabled: true}\nextraEnvVarsCM: own\n", "f:2:1: the settings are in"},
         {"zookeeper: {enabled: true}\nconfigurationOverrides: {min.insync.replicas: 2}\n",
          "f:2:1: configurationOverrides seems to configure replication"},
         {"kraft: {}\nextraConfig: |\n  a.b=1\n  {{ include \"c\" . }}\n",

@@ -5,6 +5,5 @@ listeners:
 overrideConfiguration:
   default.replication.factor: 2
 controller:
-  extraEnvVars:
-    - name: KAFKA_CFG_MIN_INSYNC_REPLICAS
-      value: "2"
+  overrideConfiguration:
+    min.insync.replicas: "2"

@@ -19,15 +19,20 @@ const Yaml& item_named(const Yaml& list, const std::string& name) {
     return list["no such item"];
 }
 
-/// Expands $(NAME) as Kubernetes does. A reference to an undefined variable remains unchanged.
+/// Expands $(NAME) as Kubernetes does. An undefined variable and $$(NAME) remain unchanged.
 std::string with_references(std::string text, const Container& container) {
     for (std::size_t at = 0; (at = text.find("$(", at)) != text.npos && text.size() < 100'000;) {
         const std::string name = text.substr(at + 2, text.find(')', at) - at - 2);
-        const bool is_defined = container.environment.contains(name);
+        const bool is_escaped = at > 0 && text[at - 1] == '$';
+        const bool is_defined = !is_escaped && container.environment.contains(name);
         if (is_defined) text.replace(at, name.size() + 3, container[name]);
         at += is_defined ? container[name].size() : 2;
     }
     return text;
+}
+
+const Yaml& pod_of(const Yaml& resource) {
+    return resource["kind"].text == "Pod" ? resource["spec"] : resource["spec"]["template"]["spec"];
 }
 
 /// Reads the containers in the pod template of one resource, such as a StatefulSet.
@@ -350,7 +355,7 @@ private:
 
     const InputFile& file_;
     const Yaml& root_;
-    const Yaml& pod_ = root_["spec"]["template"]["spec"];
+    const Yaml& pod_ = pod_of(root_);
     const std::vector<Manifest>& all_;
     Reading& reading_;
 };
@@ -408,10 +413,13 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
         }
         if (!is_server && kind != "ConfigMap")
             reading.ignored_names["Other resources are not read"].insert(kind);
-        const Yaml& pod_spec = each.node["spec"]["template"]["spec"];
-        for (const Yaml& spec : pod_spec["initContainers"].children)
+        if (each.node["metadata"]["ownerReferences"] && !is_server && kind != "Job") continue;
+        const Yaml& pod_spec = pod_of(each.node);
+        for (const Yaml& spec : pod_spec["initContainers"].children) {
+            read_topics_of_command(PodTemplate(each, all, unused).container_of(spec), reading);
             reading.ignored_names["Init containers are not simulated"].insert(name + "/" +
                                                                               spec["name"].text);
+        }
         for (const Yaml& spec : pod_spec["containers"].children) {
             if (is_server && spec["image"].is_empty()) {
                 return reading.reject(
@@ -421,7 +429,13 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
             }
             const Container container = PodTemplate(each, all, unused).container_of(spec);
             read_topics_of_command(container, reading);
-            if (!is_server || container.kind() == Container::Kind::kOther) {
+            if (!is_server && kind != "Job" && container.kind() != Container::Kind::kOther) {
+                reading.reject(
+                    each.file.path, spec.line,
+                    fmt::format(
+                        "a {} runs Kafka or ZooKeeper; expected a StatefulSet or a Deployment",
+                        kind));
+            } else if (!is_server || container.kind() == Container::Kind::kOther) {
                 if (is_server) others.push_back(container);
                 reading.ignored_names["Other containers are not read"].insert(name + "/" +
                                                                               spec["name"].text);

@@ -40,6 +40,7 @@ struct ParsedFile {
     InputFile file;
     /// The error from parsing the file in the syntax that it appears to use.
     std::optional<FileError> syntax_error = std::nullopt;
+    int stray_line = 0;  // The line of a YAML document that is not a map, or 0.
 };
 
 sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
@@ -65,8 +66,10 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     auto documents = read_yaml(text, path);
     if (documents) parsed.file.documents = std::move(*documents);
     if (!documents && more_colons > 0) parsed.syntax_error = documents.error();
-    std::erase_if(parsed.file.documents,
-                  [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
+    std::erase_if(parsed.file.documents, [&](const Yaml& each) {
+        if (each.kind != Yaml::Kind::kMap) parsed.stray_line = each.line;
+        return each.kind != Yaml::Kind::kMap;
+    });
     // Do not parse the file as properties if it is nested YAML, or YAML with a syntax error. The
     // properties parser would accept almost any text.
     const bool is_nested = std::ranges::any_of(parsed.file.documents, [](const Yaml& document) {
@@ -142,6 +145,67 @@ std::optional<FileError> why_infrastructure_code(const InputFile& file) {
 void note_repeated_keys(const std::string& path, const Yaml& node, Reading& reading) {
     if (node.overridden_line > 0) reading.ignore_overridden(path, node.overridden_line);
     for (const Yaml& child : node.children) note_repeated_keys(path, child, reading);
+}
+
+/// Rejects a document that kubectl would reject, and a resource of Kafka that no reader takes.
+void check_resource(const std::string& path, const Yaml& resource, Reading& reading) {
+    const std::string& kind = resource["kind"].text;
+    const std::string& group = resource["apiVersion"].text;
+    const bool is_strimzi = group.starts_with("kafka.strimzi.io/");
+    const auto is_one_of = [&](std::string_view kinds) {
+        return sim::contains(parts_of(kinds, ' '), kind);
+    };
+    if (kind.empty() || group.empty()) {
+        reading.reject(path, resource.line, "expected a resource with apiVersion and kind");
+    } else if (is_strimzi
+                   ? !is_one_of("Kafka KafkaNodePool KafkaTopic KafkaUser KafkaConnect "
+                                "KafkaConnectS2I KafkaConnector "
+                                "KafkaBridge KafkaMirrorMaker KafkaMirrorMaker2 KafkaRebalance")
+                   : is_one_of("Kafka KafkaNodePool KafkaTopic KafkaCluster Template") ||
+                         (kind == "Topic" && has_any_part(group, "kafka")) || resource["items"]) {
+        reading.reject(path, resource.line,
+                       fmt::format("a {} of {} cannot be read; expected a resource of "
+                                   "kafka.strimzi.io, plain manifests, "
+                                   "or the output of `kafka-topics --describe`",
+                                   kind, group));
+    }
+}
+
+/// Rejects the parts of a file that its reader would not see.
+void check_documents(const ParsedFile& parsed, const Reader& reader, Reading& reading) {
+    const InputFile& file = parsed.file;
+    if (&reader == &kTopicDescriptionsReader) return;
+    if (parsed.syntax_error && file.documents.empty())
+        return reading.errors.push_back(why_not_understood(parsed));
+    if (parsed.stray_line > 0 && !file.documents.empty())
+        reading.reject(file.path, parsed.stray_line,
+                       "this YAML document is a list or a text; expected a map");
+    if (&reader != &kStrimziReader && &reader != &kKubernetesReader) return;
+    for (const Yaml& root : file.documents) {
+        const bool is_list = root["items"].line > 0;
+        for (const Yaml& each : is_list ? std::span(root["items"].children) : std::span(&root, 1))
+            check_resource(file.path, each, reading);
+    }
+}
+
+/// Returns the reader of a file, or null. A file that follows Helm values and overrides a few of
+/// them has no sign of its own.
+const Reader* reader_of(const InputFile& file, const std::vector<Source>& earlier) {
+    for (const Reader* each : kReaders) {
+        if (each->recognises(file)) return each;
+    }
+    if (std::ranges::count(earlier, Format::kHelmValues, &Source::format) == 0 ||
+        file.documents.size() != 1)
+        return nullptr;
+    const auto is_value = [](const Yaml& each) {
+        return has_any_part(each.key,
+                            "kafka controller broker persistence replicaCount Config extraEnvVars "
+                            "provisioning image resources metrics listeners externalAccess log");
+    };
+    return std::ranges::any_of(file.documents[0].children, is_value) &&
+                   file.documents[0]["apiVersion"].line == 0
+               ? &kHelmReader
+               : nullptr;
 }
 
 /// Notes that several Compose files or Helm values files are merged, as these tools merge them.
@@ -232,23 +296,23 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
             reading.errors.push_back(*error);
             continue;
         }
-        const auto reader = std::ranges::find_if(
-            kReaders, [&](const Reader* each) { return each->recognises(parsed->file); });
-        if (reader == kReaders.end()) {
+        const Reader* reader = reader_of(parsed->file, sources);
+        if (!reader) {
             reading.errors.push_back(why_not_understood(*parsed));
             continue;
         }
+        check_documents(*parsed, *reader, reading);
         for (const Yaml& each : parsed->file.documents) note_repeated_keys(path, each, reading);
         // Warn about repeated keys in properties files. Skip Spring Boot files, because such a file
         // can contain several documents that set the same key on purpose.
-        if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
+        if (reader != &kSpringBootReader && !parsed->file.properties.empty() &&
             parsed->file.documents.empty()) {
             for (const int line : overridden_lines(*sim::text_of_file(text)))
                 reading.ignore_overridden(path, line);
         }
         parsed->file.source = sources.size();
-        sources.push_back({path, (*reader)->format});
-        files[(*reader)->format].push_back(std::move(parsed->file));
+        sources.push_back({path, reader->format});
+        files[reader->format].push_back(std::move(parsed->file));
     }
     if (!reading.errors.empty()) return sim::Failure(reading.errors);
 

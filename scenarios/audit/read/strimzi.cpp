@@ -6,6 +6,7 @@
 #include "scenarios/audit/read/nodes.h"
 #include "scenarios/audit/read/one_cluster.h"
 #include "scenarios/audit/read/places.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit {
 
@@ -30,7 +31,7 @@ bool is_strimzi(const InputFile& file) {
 bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& section,
                           Reading& reading) {
     const Yaml& storage = spec["storage"];
-    const bool is_jbod = storage["type"].text == "jbod";
+    const bool is_jbod = storage["type"].text == "jbod" && !storage["volumes"].children.empty();
     bool is_persistent = true;
     for (const Yaml& volume :
          is_jbod ? std::span(storage["volumes"].children) : std::span(&storage, 1)) {
@@ -40,7 +41,7 @@ bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& sect
             reading.reject(
                 file.path, std::max(type.line, spec.line),
                 fmt::format("invalid type of storage{}{}; expected ephemeral, "
-                            "persistent-claim or jbod",
+                            "persistent-claim or jbod with volumes",
                             unresolved_in(type.text).empty() ? "" : " ", unresolved_in(type.text)));
             continue;
         }
@@ -89,6 +90,12 @@ void place_pool_size(const char* key, std::string_view role, std::vector<Configu
 
 bool concerns_cluster(const Manifest& resource, const std::string& cluster, Reading& reading) {
     const Yaml& label = resource.node["metadata"]["labels"]["strimzi.io/cluster"];
+    if (!cluster.empty() && !label) {
+        reading.assume(Note::Weight::kLoss,
+                       "Resources without the label strimzi.io/cluster get it when they are "
+                       "deployed. Otherwise, Strimzi ignores them.",
+                       resource.file.path, resource.node.line);
+    }
     if (cluster.empty() || !label || label.text == cluster) return true;
     reading.ignore(Note::Weight::kLoss,
                    fmt::format("Resources of the cluster {} are left out.", label.text),
@@ -142,6 +149,35 @@ std::optional<KafkaVersion> strimzi_version(const Manifest& cluster, const char*
     return version;
 }
 
+/// Reads spec.kafka.config, without the keys that the operator removes from it.
+/// Source: FORBIDDEN_PREFIXES and FORBIDDEN_PREFIX_EXCEPTIONS in Strimzi's KafkaClusterSpec.
+Configuration read_strimzi_config(const InputFile& file, const Yaml& kafka, Reading& reading) {
+    Yaml config = kafka["config"];
+    if (!config.text.empty())
+        reading.reject(file.path, config.line, "config is a text; expected a map");
+    const auto exceptions = parts_of(
+        "zookeeper.connection.timeout.ms broker.session.timeout.ms broker.heartbeat.interval.ms "
+        "controller.socket.timeout.ms controller.quorum.election.backoff.max.ms "
+        "controller.quorum.election.timeout.ms controller.quorum.fetch.timeout.ms",
+        ' ');
+    std::erase_if(config.children, [&](const Yaml& each) {
+        if (sim::contains(exceptions, each.key) ||
+            !has_any_part(
+                "^" + each.key,
+                "^broker. ^controller. ^log.dir ^metadata.log.dir ^node.id ^process.roles "
+                "^zookeeper.connect ^zookeeper.metadata.migration.enable"))
+            return false;
+        reading.ignore(Note::Weight::kLoss,
+                       "Strimzi ignores " + each.key + " in spec.kafka.config.", file.path,
+                       each.line);
+        return true;
+    });
+    Configuration shared{.path = file.path};
+    shared.put_all(file, config, reading);
+    shared.section.for_other_keys = place_in(file, kafka, {"config", "{key}"});
+    return shared;
+}
+
 void read_strimzi_cluster(const Manifest& cluster, const std::vector<InputFile>& files,
                           Reading& reading) {
     const auto& [file, root] = cluster;
@@ -157,9 +193,14 @@ void read_strimzi_cluster(const Manifest& cluster, const std::vector<InputFile>&
     const auto with_pool = [](const std::string& paths, const char* pool) {
         return fmt::format("{0} {1}.replicas {1}.storage.type {1}.storage.volumes", paths, pool);
     };
-    Configuration shared{.path = file.path};
-    shared.put_all(file, kafka["config"], reading);
-    shared.section.for_other_keys = place_in(file, kafka, {"config", "{key}"});
+    const Configuration shared = read_strimzi_config(file, kafka, reading);
+    const Yaml& zookeeper = root["spec"]["zookeeper"];
+    const Yaml& annotations = root["metadata"]["annotations"];
+    const bool is_kraft = annotations["strimzi.io/kraft"].text == "enabled";
+    if (has_any_part(annotations["strimzi.io/kraft"].text, "migration rollback")) {
+        return reading.reject(file.path, annotations["strimzi.io/kraft"].line,
+                              "a migration is not simulated; expected enabled or disabled");
+    }
 
     std::vector<Configuration> pools;
     std::vector<Place> sizes;
@@ -169,12 +210,19 @@ void read_strimzi_cluster(const Manifest& cluster, const std::vector<InputFile>&
         sizes.push_back(place_in(in, spec, {"replicas"}));
     };
     for (const Manifest& pool : node_pools_of(cluster, files, reading)) {
+        if (zookeeper && !is_kraft && annotations["strimzi.io/node-pools"].text != "enabled") {
+            reading.ignore(Note::Weight::kLoss,
+                           "Strimzi ignores the node pools, because the annotation "
+                           "strimzi.io/node-pools is not enabled.",
+                           pool.file.path, pool.node.line);
+            continue;
+        }
+        if (pool.node["spec"]["roles"].children.empty())
+            reading.reject(pool.file.path, pool.node.line, "expected a list in spec.roles");
         add_pool(pool.file, pool.node["spec"], pool.node["spec"]["roles"].items(","));
         reading.ignore_unread(pool.file, pool.node,
                               with_pool("apiVersion kind metadata status spec.roles", "spec"));
     }
-    const Yaml& zookeeper = root["spec"]["zookeeper"];
-    const bool is_kraft = root["metadata"]["annotations"]["strimzi.io/kraft"].text == "enabled";
     if (pools.empty()) {
         if (!zookeeper || is_kraft) {
             return reading.reject(file.path, root.line,
@@ -220,15 +268,20 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
         if (kind != "KafkaNodePool")
             reading.ignored_names["Other resources are not read"].insert(kind);
     }
-    for (const InputFile& file : files) {
-        for (const Yaml& each : file.documents) {
-            if (clusters.empty() && each["kind"].text == "StatefulSet") {
-                reading.reject(file.path, each.line, "expected the StatefulSet in a separate file");
-            }
-            if (each["items"] || each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
-            reading.ignored_names["Other resources are not read"].insert(fmt::format(
-                "{} in line {}", each["kind"] ? each["kind"].text : "the document", each.line));
+    for (const auto& [file, each] : manifests_in(files)) {
+        if (each["apiVersion"].text.starts_with("kafka.strimzi.io/")) continue;
+        if (clusters.empty() && each["kind"].text == "StatefulSet")
+            reading.reject(file.path, each.line, "expected the StatefulSet in a separate file");
+        for (const Yaml& spec : each["spec"]["template"]["spec"]["containers"].children) {
+            if (!has_any_part(spec["command"].items(" ") + spec["args"].items(" "),
+                              "--replication-factor"))
+                continue;
+            reading.reject(file.path, spec.line,
+                           "this container creates topics; expected KafkaTopics, "
+                           "or the output of `kafka-topics --describe`");
         }
+        reading.ignored_names["Other resources are not read"].insert(
+            fmt::format("{} in line {}", each["kind"].text, each.line));
     }
     const std::string cluster = clusters.empty() ? "" : clusters[0].node["metadata"]["name"].text;
     std::vector<Manifest> own;
@@ -237,8 +290,22 @@ void read_strimzi(const std::vector<InputFile>& files, Reading& reading) {
         own.push_back(topic);
         const Yaml& spec = topic.node["spec"];
         const Yaml& name = spec["topicName"] ? spec["topicName"] : topic.node["metadata"]["name"];
-        if (spec.line == 0) reading.reject(topic.file.path, topic.node.line, "expected spec");
-        add_topic(topic.file, spec, name.text, "replicas", reading);
+        if (spec.line == 0 && topic.node["apiVersion"].text.ends_with("/v1"))
+            reading.reject(topic.file.path, topic.node.line, "expected spec");
+        reading.ignore_unread(topic.file, topic.node, "apiVersion kind metadata spec status");
+        const Yaml& annotations = topic.node["metadata"]["annotations"];
+        if (annotations["strimzi.io/managed"].text == "false" ||
+            annotations["strimzi.io/pause-reconciliation"].text == "true" ||
+            (!clusters.empty() &&
+             clusters[0].node["spec"]["entityOperator"]["topicOperator"].line == 0)) {
+            reading.assume(Note::Weight::kLoss,
+                           "The topics exist as their KafkaTopics declare them, although the "
+                           "cluster's Topic Operator is absent or does not manage all of them.",
+                           topic.file.path, topic.node.line);
+        }
+        // Without `spec`, a fix has no lines to edit, so it becomes an instruction.
+        const Yaml absent{.key = "spec", .line = topic.node.line, .is_in_flow = true};
+        add_topic(topic.file, spec.line == 0 ? absent : spec, name.text, "replicas", reading);
     }
     check_same_owner(own, reading);
 }

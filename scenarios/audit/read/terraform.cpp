@@ -133,6 +133,25 @@ void read_msk_cluster(const MskCluster& cluster, Reading& reading) {
     }
 }
 
+/// Reads the topics of the provider Mongey/kafka. The topics of AWS's provider are not read, so
+/// another file must describe them.
+void read_terraform_topics(const InputFile& file, const Yaml& module, Reading& reading) {
+    const auto& sources = reading.deployment.sources;
+    if (std::ranges::count(sources, Format::kTopicDescriptions, &Source::format) > 0) return;
+    for (const char* type : {"kafka_topic", "aws_msk_topic"}) {
+        for (const Yaml* each : terraform_resources(module, type)) {
+            const Yaml& values = (*each)["values"];
+            if (values["replication_factor"] && values["partitions"] && values["config"].line > 0)
+                add_topic(file, values, values["name"].text, "replication_factor", reading);
+            else
+                reading.reject(
+                    file.path, each->line,
+                    "the settings of this topic cannot be read; expected a file with the "
+                    "output of `kafka-topics --describe` too");
+        }
+    }
+}
+
 void read_terraform(const std::vector<InputFile>& files, Reading& reading) {
     for (const InputFile& file : files) {
         const Yaml& root = file.documents[0];
@@ -162,11 +181,7 @@ void read_terraform(const std::vector<InputFile>& files, Reading& reading) {
                 unknown = &each["change"]["after_unknown"];
         }
         read_msk_cluster({file, module, (*clusters[0])["values"], *unknown}, reading);
-        if (!has("kafka_topic") && !has("aws_msk_topic")) continue;
-        reading.ignore(Note::Weight::kLoss,
-                       "The topics that Terraform manages are not read. Add a file with the output "
-                       "of kafka-topics --describe.",
-                       file.path);
+        read_terraform_topics(file, module, reading);
     }
 }
 

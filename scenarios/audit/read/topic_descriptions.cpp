@@ -59,7 +59,7 @@ private:
         if (model::config::trimmed(line).empty()) return;
         const bool is_command = has_any_part(line, "kafka-topics");
         if (has_any_part(line, "Partition: PartitionCount: Configs: Error") ||
-            (!is_command && decides_loss(line))) {
+            (!is_command && (decides_loss(line) || line.find('=') < line.find_first_of(" \t[")))) {
             reading_.reject(file_.path, line_, "expected a whole line that begins with 'Topic:'");
         }
         reading_.ignored_names["Lines of " + file_.path + " without a topic"].insert(
@@ -80,14 +80,26 @@ private:
         topic_->replication_factor =
             static_cast<std::int16_t>(std::min(count(line, "ReplicationFactor"), INT16_MAX));
         std::vector<Written> configs;
-        for (const auto& part : parts_of(described_field(line, "Configs:").value_or(""), ',')) {
+        const std::size_t label = line.find("Configs:");
+        std::string list = label == line.npos ? "," : line.substr(label + 8);
+        list = std::string(model::config::trimmed(list.substr(0, list.find("MarkedForDeletion:"))));
+        bool is_whole = !list.ends_with(',') && list.find_first_of(" \t") >= list.find('{');
+        for (const auto& part : parts_of(list, ',')) {
             if (const std::size_t equals = part.find('='); equals != part.npos) {
                 configs.push_back(
                     {part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
-            } else if (!configs.empty()) {
-                // The comma belongs to the value, as in cleanup.policy=compact,delete.
+            } else if (!configs.empty() &&
+                       (part == "compact" || part == "delete" || has_any_part(part, ": \""))) {
+                // The comma belongs to the value, which is a list of policies or replicas, or JSON.
                 configs.back().value += "," + part;
+            } else {
+                is_whole = false;
             }
+        }
+        if (!is_whole) {
+            return reading_.reject(
+                file_.path, line_,
+                "the line seems to be cut; expected 'Configs:' and a list of key=value at its end");
         }
         for (const Written& each : configs) {
             reading_.set(model::config::Scope::kTopic, each, topic_->config);
@@ -114,8 +126,10 @@ private:
             if (id < 0 || id > INT32_MAX || sim::contains(replicas, id)) break;
             replicas.push_back(static_cast<std::int32_t>(id));
         }
-        if (replicas.empty() || replicas.size() != listed.size()) {
-            reading_.reject(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
+        if (replicas.empty() || replicas.size() != listed.size() ||
+            !described_field(line, "Isr:")) {
+            reading_.reject(file_.path, line_,
+                            "expected 'Replicas:' with the ids of brokers, and 'Isr:'");
         }
         // Lower the replication factor to the number of remaining replicas. During a reassignment,
         // the printed ReplicationFactor also counts the replicas that are being removed.

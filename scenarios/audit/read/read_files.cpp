@@ -65,7 +65,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     }
     auto documents = read_yaml(text, path);
     if (documents) parsed.file.documents = std::move(*documents);
-    if (!documents && more_colons > 0) parsed.syntax_error = documents.error();
+    if (!documents && more_colons > 0 && !path.ends_with(".properties"))
+        parsed.syntax_error = documents.error();
     std::erase_if(parsed.file.documents, [&](const Yaml& each) {
         if (each.kind != Yaml::Kind::kMap) parsed.stray_line = each.line;
         return each.kind != Yaml::Kind::kMap;

@@ -112,12 +112,10 @@ class Project:
             0.1))
 
     def volumes(self, number: int) -> list[str]:
-        # Compose rejects two files that have one target with and without a final slash.
-        slash = "/" * (not self.later)
         source = self.chance.choice([f"data{number}", f"./data/{number}", "memory"])
         target = self.chance.choice([DATA, DATA, DATA, "/var/lib/kafka", "/other"])
         return block("volumes", self.chance.choice([
-            [], [f"- {target}"], [f"- {source}:{target}"], [f"- {source}:{target}{slash}:rw"],
+            [], [f"- {target}"], [f"- {source}:{target}"], [f"- {source}:{target}/:rw"],
             [f"- {self.indirect(source)}:{self.indirect(target)}"],
             ["- type: volume", f"  source: {self.indirect(f'data{number}')}",
              f"  target: {target}"],

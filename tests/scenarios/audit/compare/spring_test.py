@@ -103,7 +103,7 @@ def yaml_text(document: dict, chance: random.Random, indent: str = "") -> str:
 def properties_text(document: dict, chance: random.Random) -> str:
     text = ""
     for path, value in document.items():
-        name, separator = ".".join(path).replace(".[", "["), chance.choice(["=", " = ", " "])
+        name, separator = ".".join(path).replace(".[", "["), chance.choice(["=", " = ", " ", ": "])
         separator = separator if name.startswith("spring.") else "="
         items = ({f"{name}[{index}]": each for index, each in enumerate(value)}
                  if isinstance(value, list) else {name: value})

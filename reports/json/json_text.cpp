@@ -2,6 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace assize::reports {
 
 std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout) {
@@ -12,8 +14,9 @@ std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout) {
     return text;
 }
 
-bool is_too_deep(std::string_view json) {
+bool exceeds_limits(std::string_view json) {
     constexpr int kMaxDepth = 100;
+    constexpr int kMaxValues = 4'000'000;
     int depth = 0;
     bool is_in_string = false;
     for (std::size_t at = 0; at < json.size() && depth <= kMaxDepth; ++at) {
@@ -23,7 +26,7 @@ bool is_too_deep(std::string_view json) {
         if (!is_in_string)
             depth += each == '[' || each == '{' ? 1 : each == ']' || each == '}' ? -1 : 0;
     }
-    return depth > kMaxDepth;
+    return depth > kMaxDepth || std::ranges::count(json, ',') > kMaxValues;
 }
 
 std::string json_for_script(std::string_view json) {

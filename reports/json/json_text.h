@@ -15,10 +15,10 @@ enum class JsonLayout : bool {
 /// that come from the user or from a Kafka client.
 std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout = JsonLayout::kLine);
 
-/// Returns true if objects and arrays are nested so deeply that copying them could overflow the
-/// stack. kTooDeep is the error message.
-bool is_too_deep(std::string_view json);
-inline constexpr const char* kTooDeep = "expected at most 100 levels of objects and arrays";
+/// Returns true if parsing the text could overflow the stack or fill the memory. kLimitsOfJson is
+/// the error message.
+bool exceeds_limits(std::string_view json);
+inline constexpr const char* kLimitsOfJson = "expected at most 100 levels and 4,000,000 values";
 
 /// Returns equivalent JSON that contains no "<". This prevents a string in the JSON from closing
 /// the script element of an HTML page.

@@ -30,7 +30,7 @@ std::string to_outline_json(const RunOutline& outline) {
 
 tl::expected<RunOutline, std::string> read_outline_json(std::string_view text) {
     RunOutline outline;
-    if (is_too_deep(text)) return tl::unexpected(kTooDeep);
+    if (exceeds_limits(text)) return tl::unexpected(kLimitsOfJson);
     std::string place;
     try {
         const auto json = nlohmann::ordered_json::parse(text);

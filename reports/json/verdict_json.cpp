@@ -460,7 +460,7 @@ std::string to_verdict_json(const RunSummary& run) {
 tl::expected<RunSummary, std::string> read_verdict_json(std::string_view text,
                                                         std::string_view name,
                                                         const Catalogue& catalogue) {
-    if (is_too_deep(text)) return tl::unexpected(fmt::format("{}: {}", name, kTooDeep));
+    if (exceeds_limits(text)) return tl::unexpected(fmt::format("{}: {}", name, kLimitsOfJson));
     try {
         nlohmann::ordered_json json = nlohmann::ordered_json::parse(text);
         RunSummary run;

@@ -174,7 +174,7 @@ void remove_examples(const nlohmann::json& earlier, const std::filesystem::path&
 /// could mistake the old results for new results.
 void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
     const std::string text = os::read_text_file(folder / "audit.json").value_or("");
-    if (!reports::is_too_deep(text))
+    if (!reports::exceeds_limits(text))
         remove_examples(nlohmann::json::parse(text, nullptr, false), folder);
     remove_output(junit, OutputKind::kJunit);
     remove_output(folder / "audit.json", OutputKind::kResult);

@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <memory>
+#include <new>
 #include <sstream>
 #include <string>
 
@@ -255,6 +258,12 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
 
 int run_command_line(int argc, const char* const* argv, const std::vector<CommandGroup>& table) {
     install_safe_streams();
+    std::set_new_handler([] {
+        constexpr std::string_view kMessage = "assize: out of memory\n";
+        [[maybe_unused]] const auto written =
+            write(STDERR_FILENO, kMessage.data(), kMessage.size());
+        std::quick_exit(static_cast<int>(ExitCode::kUnavailable));
+    });
     ExitCode code = ExitCode::kInternal;
     try {
         code = parse_and_run(argc, argv, table);

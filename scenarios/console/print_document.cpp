@@ -61,6 +61,11 @@ void print_document(const reports::Document& document, const CommonOptions& comm
         fmt::print("{}", with_ordinary_arguments(text, common.client_command));
     }
     if (common.summary.empty()) return;
+    if (const auto checked = check_output(common.summary, OutputKind::kSummary); !checked) {
+        summary_failed = true;
+        print_error(ExitCode::kCannotWrite, checked.error());
+        return;
+    }
     // Append to the file, because earlier commands of a CI step may have written to it.
     std::ofstream file(common.summary, std::ios::app);
     if (file << to_markdown(document) << "\n" << kEndOfSummary << std::endl) return;

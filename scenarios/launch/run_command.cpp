@@ -42,9 +42,9 @@ ExitCode run_plan(const LoadedPlan& loaded, const RunCommandOptions& options,
     const std::string name = run_name(plan.scenario, plan.seed) + (plan.on ? "-kafka" : "") +
                              (plan.clients ? "-java" : "");
     const std::string plan_text = to_toml(plan);
-    // Real nodes may fail to start, and the earlier run may have needed jars that are gone.
-    auto folder = open_run_folder(std::filesystem::path(options.out) / name, plan_text,
-                                  {.keeps_earlier = has_real_processes(plan)}, common);
+    const auto kind = has_real_processes(plan) ? RunFolder::Kind::kRealRun : RunFolder::Kind::kRun;
+    auto folder =
+        open_run_folder(std::filesystem::path(options.out) / name, plan_text, {kind}, common);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     // Update the `latest` link now. If this run is killed, the link must not point to an earlier
     // verdict.

@@ -44,22 +44,27 @@ bool is_secret_name(std::string_view name) {
     const std::string lower = model::config::lowered(name);
     const auto has = [&](const char* part) { return lower.find(part) != lower.npos; };
     return (lower.ends_with("key") && lower != "key") || lower.ends_with("pass") ||
-           lower.ends_with("auth") || lower.ends_with("pw") ||
-           std::ranges::any_of(std::array{"passw", "passphrase", "_pwd", "-pwd", "secret", "token",
-                                          "credential", "authorization", "bearer", "cookie"},
+           lower.ends_with("auth") || lower.ends_with("pw") || lower.ends_with("pwd") ||
+           lower.ends_with("-pin") ||
+           std::ranges::any_of(std::array{"passw", "passphrase", "secret", "token", "credential",
+                                          "authorization", "bearer", "cookie"},
                                has);
 }
 
 std::string without_url_secrets(std::string text) {
     for (std::size_t at = text.find("://"); at != text.npos; at = text.find("://", at)) {
         at += 3;
-        const std::size_t end = end_of(text, text.find_first_of(" \t\n\"'`", at));
-        std::string url = text.substr(at, end - at);
-        // A password may contain "/" and "@", so all before the last "@" counts as the user.
-        const bool has_query = url.find('?') < url.rfind('@') && url.find('/') < url.find('?');
-        const std::size_t user = url.rfind('@', has_query ? url.find('?') : url.npos);
+        std::string url = text.substr(at, text.find_first_of(" \t\n", at) - at);
+        // A password may contain any character, so all before the last "@" counts as the user,
+        // unless a host and a path come before the query that has this "@".
+        const std::string host = url.substr(0, url.find('/'));
+        const std::size_t port = host.find(':');
+        const bool has_host = port == host.npos || consists_of(host.substr(port + 1), kDigits);
+        const std::size_t user = url.rfind('@', has_host ? url.find('?') : url.npos);
+        url.resize(end_of(url, url.find_first_of("\"'`", user == url.npos ? 0 : user)));
+        const std::size_t end = at + url.size();
         if (user != url.npos) url.replace(0, user, kHidden);
-        if (const std::size_t query = url.find('?'); query != url.npos)
+        if (const std::size_t query = url.find_first_of("?#"); query != url.npos)
             url.replace(query + 1, url.npos, kHidden);
         text.replace(at, end - at, url);
         at += url.size();
@@ -156,12 +161,12 @@ bool looks_generated(std::string_view value) {
 
 /// `name` is the option or the variable that has this value, or the preceding word.
 std::string value_without_secrets(std::string_view name, std::string_view value, TextKind kind) {
-    constexpr std::size_t kLongestNumber = 8;
+    constexpr std::size_t kLongestNumber = 6;
     std::error_code ignored;
-    const std::size_t last = value.rfind('/');
+    const std::size_t last = value.find('/');
     const bool is_variable =
         value.starts_with('$') &&
-        consists_of(value.substr(1, last - 1), std::string(kNameCharacters) + "{}");
+        consists_of(value.substr(1, last - 1), "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_{}");
     const bool is_operator =
         value.size() <= 2 && value.find_first_of(kNameCharacters) == value.npos;
     if (is_operator || is_variable || std::filesystem::exists(value, ignored))
@@ -173,9 +178,13 @@ std::string value_without_secrets(std::string_view name, std::string_view value,
     if (is_number) return std::string(value);
     if (is_sql(value)) return without_sql_literals(value);
     const bool is_url = value.find("://") != value.npos && value.find_first_of(" \n") == value.npos;
-    if (name == "-p" || (kind == TextKind::kShell && !is_url && name != "-m"))
-        return std::string(kHidden);
+    if (name == "-p" || (kind == TextKind::kShell && !is_url)) return std::string(kHidden);
     return without_secrets(value, TextKind::kMessage);
+}
+
+/// Each word of `list` has a space before and after it.
+bool is_in(std::string_view list, std::string_view word) {
+    return !word.empty() && list.find(" " + std::string(word) + " ") != list.npos;
 }
 
 /// Hides the secrets in the words of one command.
@@ -191,28 +200,43 @@ public:
             (is_option || !is_secret_name(before)))
             return std::string(name) + "=" +
                    value_without_secrets(name, word.substr(name.size() + 1), kind_);
-        const int position = words_++;
-        if (position == 0 ||
-            (position == 1 && consists_of(word, kLowerCase) && word.size() <= kLongestSubcommand))
-            return without_secret_variables(std::string(word));
+        std::error_code ignored;
+        const std::string program = std::exchange(program_, "");
+        // A whole command may have been quoted by mistake.
+        if (is_first_ && word.find(' ') != word.npos && !std::filesystem::exists(word, ignored)) {
+            is_first_ = false;
+            return std::string(word.substr(0, word.find(' ') + 1)) + std::string(kHidden);
+        }
+        if (is_first_) {
+            // After a word such as "exec", the next word is the program.
+            is_first_ =
+                is_in(" do elif else env exec if nohup sudo then time until while ! ", word);
+            program_ = word.substr(word.rfind('/') + 1);
+            return without_secrets(word, TextKind::kMessage);
+        }
+        if (word == "-m" && program.starts_with("python")) program_ = word;
+        const bool has_subcommands =
+            is_in(" bundle cargo docker dotnet go gradle gradlew make mvn mvnw npm poetry uv yarn ",
+                  program);
+        if (program == "-m" || (has_subcommands && consists_of(word, kLowerCase)))
+            return std::string(word);
         if (!is_option) return value_without_secrets(before, word, kind_);
         // A short option can be followed by its value without a space, as in -pSECRET.
         const bool is_name = word.starts_with("--") ? consists_of(word, kNameCharacters)
                                                     : word.size() <= kLongestShortOptions;
         if (is_name || is_secret_name(word)) option_ = word;
-        if (is_name || (consists_of(word.substr(1), kLowerCase) && word[1] != 'p') ||
-            (kind_ == TextKind::kMessage && word[1] != 'p'))
+        if (is_name || (kind_ == TextKind::kMessage && word[1] != 'p'))
             return without_secrets(word, TextKind::kMessage);
         return std::string(word.substr(0, 2)) + std::string(kHidden);
     }
 
 private:
-    static constexpr std::size_t kLongestSubcommand = 10;
     static constexpr std::size_t kLongestShortOptions = 4;
 
     TextKind kind_;
-    int words_ = 0;       // Without the assignments.
-    std::string option_;  // The preceding word, if it is an option.
+    bool is_first_ = true;  // True until the program has been named.
+    std::string program_;   // The preceding word, if it is the program.
+    std::string option_;    // The preceding word, if it is an option.
 };
 
 /// Keeps the text of each word in which nothing is hidden.
@@ -220,6 +244,7 @@ std::string script_without_secrets(std::string_view script) {
     std::string text;
     CommandWords command(TextKind::kShell);
     for (std::size_t at = 0; at < script.size();) {
+        if (script.substr(at).starts_with("<<")) return text + "<<" + std::string(kHidden);
         if (sim::contains(kEndsOfWord, script[at])) {
             if (sim::contains(std::string_view("\n;&|(`"), script[at]))
                 command = CommandWords(TextKind::kShell);
@@ -253,6 +278,10 @@ std::string without_secrets(std::string_view text, TextKind kind) {
     std::string shown = without_url_secrets(std::string(text));
     if (kind == TextKind::kSetting) return shown;
     return without_secret_variables(without_named_secrets(std::move(shown)));
+}
+
+std::string program_of(std::span<const std::string> words) {
+    return CommandWords(TextKind::kShell).next(words.front());
 }
 
 std::string command_without_secrets(std::span<const std::string> words, TextKind kind) {

@@ -22,6 +22,9 @@ enum class TextKind : std::uint8_t {
 
 std::string without_secrets(std::string_view text, TextKind kind);
 
+/// Returns the name of a command's program for a message. Requires: `words` is not empty.
+std::string program_of(std::span<const std::string> words);
+
 /// Returns a command for a shell. With kShell, it keeps only the program, a subcommand, the names
 /// of options, numbers, existing files, and URLs and SQL without their secrets. With kMessage, it
 /// keeps each argument that does not look like a secret.

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <vector>
 
+#include "model/config/key_text.h"
 #include "sim/native/os/input_file.h"
 #include "sim/running_hash.h"
 
@@ -25,30 +26,37 @@ constexpr auto kPngMark = "\0\0\0\x0ftEXtSoftware\0Assize\x7d\xee\xe7\x3b"sv;
 constexpr std::size_t kBytesOfPngEnd = 12;
 constexpr std::string_view kPdfMark = "%Drawn by Assize\n";
 
-/// A file is an output of the kind if both texts are near its start or its end.
+/// A file is an output of the kind if it has this start, and `inside` is near its start or its end.
 struct Mark {
     OutputKind kind;
-    std::string_view one;
-    std::string_view other = {};
+    std::string_view start;
+    std::string_view inside = {};
 };
 constexpr Mark kMarks[] = {
-    {OutputKind::kResult, "{\n  \"schema\": 1,\n  \""},
-    {OutputKind::kPage, "<title>Assize</title>"},
-    {OutputKind::kJunit, "<testsuite name=\"assize."},
+    {OutputKind::kResult, "{\n  \"schema\": 1,\n  \"git\": \""},
+    {OutputKind::kResult, "{\n  \"schema\": 1,\n  \"scenario\": \""},
+    {OutputKind::kPage, "<!DOCTYPE html>", "<title>Assize</title>"},
+    {OutputKind::kJunit, "<?xml", "<testsuite name=\"assize."},
     {OutputKind::kMetrics, "# HELP up 1 if the node would answer a scrape"},
     {OutputKind::kHistory, R"({"index":0,"time":)", R"(,"process":0,"type":"invoke","f":")"},
-    {OutputKind::kTimeline, "<title>Assize</title>"},
-    {OutputKind::kTimeline,
-     R"(role="img" font-family="DejaVu Sans, Verdana, sans-serif" text-anchor)"},
-    {OutputKind::kTimeline, "<!-- Title: causes Pages: ", "DejaVu Sans"},
+    {OutputKind::kTimeline, "<!DOCTYPE html>", "<title>Assize</title>"},
+    {OutputKind::kTimeline, "<?xml",
+     R"(role="img" font-family="DejaVu Sans, Verdana, sans-serif")"},
+    {OutputKind::kTimeline, "<?xml", "<!-- Title: causes Pages: "},
     {OutputKind::kTimeline, "digraph timeline {\ngraph [layout=nop2"},
     {OutputKind::kTimeline, "digraph causes {\n  layout=dot; ranksep"},
     {OutputKind::kTimeline, "sequenceDiagram\n    accTitle: ", " L0 as "},
-    {OutputKind::kTimeline, "\n    t / ms "},
-    {OutputKind::kTimeline, kPngMark},
-    {OutputKind::kTimeline, kPdfMark},
-    {OutputKind::kSummary, kEndOfSummary},
+    {OutputKind::kTimeline, "\x89PNG", kPngMark},
+    {OutputKind::kTimeline, "%PDF", kPdfMark},
+    {OutputKind::kSummary, "", kEndOfSummary},
 };
+
+/// A timeline as text has only its title above the headings of its columns. Notes into which a user
+/// has pasted one usually have an empty line or a heading of Markdown there.
+bool is_timeline_text(std::string_view text) {
+    const std::size_t headings = text.find("\n    t / ms ");
+    return headings < text.find("\n\n") && !text.starts_with('#');
+}
 
 std::string_view name_of(OutputKind kind) {
     constexpr std::string_view kNames[] = {"plan",    "scenario",   "result",
@@ -86,9 +94,10 @@ std::string ends_of_file(const fs::path& path) {
 
 /// Other programs also append to a summary, so its name may be all that shows its kind.
 bool is_named_like_summary(const fs::path& path) {
+    const std::string stem = model::config::lowered(path.stem().string());
     const char* of_github = std::getenv("GITHUB_STEP_SUMMARY");
-    const bool has_no_suffix = path.filename().string().find('.') == std::string::npos;
-    return has_no_suffix || path.extension() == ".md" || (of_github && path == of_github);
+    return (of_github && path == of_github) || path.extension() == ".md" ||
+           stem.find("summary") != stem.npos;
 }
 
 }  // namespace
@@ -112,9 +121,10 @@ bool is_own_output(const fs::path& path, OutputKind kind) {
         return text && marked(*text, kind) == *text;
     }
     const std::string ends = ends_of_file(path);
+    if (kind == OutputKind::kTimeline && is_timeline_text(ends)) return true;
     return std::ranges::any_of(kMarks, [&](const Mark& each) {
-        return each.kind == kind && ends.find(each.one) != ends.npos &&
-               ends.find(each.other) != ends.npos;
+        return each.kind == kind && ends.starts_with(each.start) &&
+               ends.find(each.inside) != ends.npos;
     });
 }
 

@@ -11,6 +11,7 @@
 #include "scenarios/run/output.h"
 #include "sim/native/os/folder_lock.h"
 #include "sim/native/os/input_file.h"
+#include "sim/native/os/output_file.h"
 
 namespace assize::scenarios {
 
@@ -20,11 +21,18 @@ namespace {
 
 using Files = std::span<const std::string_view>;
 
+/// The files of any run come first, then the folder of real nodes, and then the files of a session.
 constexpr std::string_view kAllFiles[] = {
-    kPlanFile,         kVerdictFile,  kHistoryFile,          kTraceFile,   kTimelineSvgFile,
-    kTimelineTextFile, kReportFile,   kSessionFile,          kOutlineFile, kMetricsFile,
-    kAppReportFile,    kLogsFolder,   kResultsFile,          kNodesFolder, kAppFolder,
-    kCallsFile,        "command.log", "trace.jsonl.zst.part"};
+    kPlanFile,         kVerdictFile, kHistoryFile,   kTraceFile,   kTimelineSvgFile,
+    kTimelineTextFile, kReportFile,  kOutlineFile,   kMetricsFile, "trace.jsonl.zst.part",
+    kNodesFolder,      kSessionFile, kAppReportFile, kLogsFolder,  kResultsFile,
+    kAppFolder,        kCallsFile,   "command.log"};
+
+Files files_of(RunFolder::Kind kind) {
+    const auto* nodes = std::ranges::find(kAllFiles, kNodesFolder);
+    if (kind == RunFolder::Kind::kSession) return kAllFiles;
+    return {kAllFiles, kind == RunFolder::Kind::kRealRun ? nodes + 1 : nodes};
+}
 
 sim::Result<void, std::string> outcome(const fs::path& path, std::string_view what,
                                        const std::error_code& error) {
@@ -43,11 +51,11 @@ bool has_plan(const fs::path& folder, const std::string& plan_text) {
 bool has_own_plan(const fs::path& folder) {
     const fs::path plan = folder / kPlanFile;
     if (is_own_output(plan, OutputKind::kPlan)) return true;
-    // A plan of format 1 has no checksum.
-    const auto text = os::read_text_file(plan);
+    // A run of format 1 has no checksum in its plan, and no effects in its verdict.
     std::error_code ignored;
-    return text && without_checksum(*text) == *text &&
-           is_own_output(folder / kVerdictFile, OutputKind::kResult) &&
+    return is_own_output(folder / kVerdictFile, OutputKind::kResult) &&
+           os::read_text_file(folder / kVerdictFile).value_or("").find("\n  \"effects\"") ==
+               std::string::npos &&
            fs::last_write_time(plan, ignored) <=
                fs::last_write_time(folder / kVerdictFile, ignored);
 }
@@ -90,7 +98,7 @@ void set_aside(const RunFolder& folder) {
     if (!fs::exists(folder.path_of(kVerdictFile), ignored)) return;
     remove_runs(folder.earlier());
     if (!fs::create_directory(folder.earlier(), ignored)) return;
-    for (const std::string_view file : kAllFiles) {
+    for (const std::string_view file : files_of(RunFolder::Kind::kRealRun)) {
         if (file != kPlanFile) fs::rename(folder.path_of(file), folder.earlier() / file, ignored);
     }
     fs::copy_file(folder.path_of(kPlanFile), folder.earlier() / kPlanFile, ignored);
@@ -104,14 +112,14 @@ fs::path numbered(const fs::path& folder, int number) {
 
 fs::path RunFolder::place_for(const fs::path& wanted, const std::string& plan_text) {
     int number = 1;
-    while (!why_kept(numbered(wanted, number), plan_text, kAllFiles).empty()) ++number;
+    while (!why_kept(numbered(wanted, number), plan_text, files_of(Kind::kRun)).empty()) ++number;
     return numbered(wanted, number);
 }
 
 sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& wanted,
                                                       const std::string& plan_text,
                                                       const Options& options) {
-    const Files files = options.files.empty() ? kAllFiles : options.files;
+    const Files files = options.files.empty() ? files_of(options.kind) : options.files;
     RunFolder folder(wanted);
     for (int number = 2;; ++number) {
         std::error_code error;
@@ -136,14 +144,14 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& wanted,
     }
     if (folder.path_ != wanted)
         folder.why_elsewhere_ += ", so the results are in " + folder.path_.string();
-    if (std::error_code ignored; options.readers == os::Readers::kOwner)
+    if (std::error_code ignored; options.kind == Kind::kSession)
         fs::permissions(folder.path_, fs::perms::owner_all, ignored);
-    if (options.keeps_earlier) set_aside(folder);
+    const bool is_same = has_plan(folder.path_, plan_text);
+    const bool replaces_plan = has_own_plan(folder.path_) && !is_input(folder.path_of(kPlanFile));
+    if (options.kind == Kind::kRealRun) set_aside(folder);
     TRY(remove_files(folder.path_, files));
-    if (std::error_code ignored; !has_plan(folder.path_, plan_text)) {
-        remove_output(folder.path_of(kShrunkFile), OutputKind::kPlan);
-        fs::remove(folder.path_of(kPlanFile), ignored);
-    }
+    if (!is_same) remove_output(folder.path_of(kShrunkFile), OutputKind::kPlan);
+    if (std::error_code ignored; replaces_plan) fs::remove(folder.path_of(kPlanFile), ignored);
     const auto written = folder.write_plan(plan_text);
     if (!written && !os::is_out_of_space(written.error())) return sim::Failure(written.error());
     return folder;

@@ -7,7 +7,6 @@
 #include <string>
 #include <string_view>
 
-#include "sim/native/os/output_file.h"
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/result.h"
 
@@ -17,12 +16,17 @@ namespace assize::scenarios {
 /// contain the file name and the operating system's error.
 class RunFolder {
 public:
+    enum class Kind : std::uint8_t {
+        kRun,
+        /// Real nodes may fail to start, so an earlier run is moved to earlier(), and not deleted.
+        kRealRun,
+        /// The folder gets the requests and the files of the user's programs, so it is private.
+        kSession,
+    };
     struct Options {
-        /// The files that the command writes beside the plan. The default is those of a run.
+        Kind kind = Kind::kRun;
+        /// The files that the command writes beside the plan, if they are not those of a run.
         std::span<const std::string_view> files = {};
-        /// If true, a finished run is moved to the subfolder earlier() instead of being deleted.
-        bool keeps_earlier = false;
-        os::Readers readers = os::Readers::kAll;
     };
 
     /// Creates and locks the folder, deletes the files of an earlier run, and writes the plan. If

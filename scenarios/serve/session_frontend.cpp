@@ -19,6 +19,7 @@
 #include "scenarios/console/interrupt.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/launch/limits.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/run/run_folder.h"
 #include "sim/native/os/browser.h"
@@ -239,7 +240,7 @@ bool SessionFrontend::is_over() {
     has_warned_ = has_warned_ || clients_->requests() > 0;
     const auto began = stages_ ? stages_->test_began_at() : sim::Duration::zero();
     if (began && elapsed() - *began > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
-        say_now(options_.command.front() +
+        say_now(program_of(options_.command) +
                 " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
     }
     return watch_ ? is_app_over() : is_command_over();
@@ -303,7 +304,7 @@ void SessionFrontend::note_interruption() {
                       : was_interrupted_        ? ExitCode::kInterrupted
                                                 : ExitCode::kHeld;
     command_failure_ = {static_cast<int>(code),
-                        options_.command.front() + " was stopped before it had finished", true};
+                        program_of(options_.command) + " was stopped before it had finished", true};
 }
 
 bool SessionFrontend::is_stopping() const {

@@ -190,9 +190,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     if (options_.virtual_time) name = run_name(plan_.scenario, plan_.seed) + "-virtual";
     if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
     plan_text_ = to_toml(plan_);
-    // The folder gets the requests of the clients, and the files and logs of their programs.
     auto folder = open_run_folder(std::filesystem::path(options_.out) / name, plan_text_,
-                                  {.readers = os::Readers::kOwner}, common_);
+                                  {RunFolder::Kind::kSession}, common_);
     if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
     // Update the `latest` link now, so that it does not point to an older verdict if this session
     // is killed.
@@ -289,7 +288,7 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
     if (source_.is_resetting() || options_.command.empty()) return;
     outside.command_failure = session_.command_failure();
     if (session_.was_interrupted()) outside.unknowns.emplace_back("the session was interrupted");
-    if (!has_run()) outside.unknowns.push_back(options_.command.front() + " sent no request");
+    if (!has_run()) outside.unknowns.push_back(program_of(options_.command) + " sent no request");
 }
 
 /// Adds what a test expects and allows to the plan, so that a replay has the same result.
@@ -395,7 +394,7 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
     if (is_failure || options_.command.empty() || has_run()) return judged;
     return print_error(
         ExitCode::kNothingRan,
-        fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
+        fmt::format("nothing ran: {} sent no request to a broker; {}", program_of(options_.command),
                     session_.has_rejected()
                         ? "its connections were refused"
                         : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "

@@ -140,6 +140,7 @@ bool EdnReader::read_collection(FormKind kind, char close, SourcePosition place,
                                                        static_cast<char>(character)));
         }
         if (!read_form(depth + 1)) return false;
+        if (forms_.size() > kMaxForms) return reject(place, kTooManyForms);
         ++elements;
     }
     if (kind == FormKind::kMap && elements % 2 != 0) {

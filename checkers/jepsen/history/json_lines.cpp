@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/jepsen/history/operation_reader.h"
@@ -216,6 +217,8 @@ std::optional<ReadError> read_json_lines(Source& source, OperationReader& operat
         if (line.size() > kMaxLine) {
             return ReadError{{.line = number, .column = kMaxLine}, "a line of more than 64 MiB"};
         }
+        if (line.size() > kMaxForms && std::cmp_greater(std::ranges::count(line, ','), kMaxForms))
+            return ReadError{{.line = number}, kTooManyForms};
         const std::size_t blanks = line.find_first_not_of(" \t\r");
         if (blanks == std::string::npos) continue;
         const SourcePosition first{number, static_cast<std::uint32_t>(blanks + 1)};

@@ -28,6 +28,10 @@ struct Form {
     std::uint32_t end = 0;  // The index of the first form after this form and its children.
 };
 
+/// The limit for one op map, which keeps a damaged file from filling the memory.
+inline constexpr std::size_t kMaxForms = 4'000'000;
+inline constexpr const char* kTooManyForms = "an operation of more than 4,000,000 values";
+
 /// The parsed forms of one op map, which is one entry of a history file. The forms are in file
 /// order, so each collection comes before its elements. The object is reused for the next op map to
 /// avoid allocations.

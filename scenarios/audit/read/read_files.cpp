@@ -65,7 +65,9 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     }
     auto documents = read_yaml(text, path);
     if (documents) parsed.file.documents = std::move(*documents);
-    if (!documents && more_colons > 0 && !path.ends_with(".properties"))
+    const bool is_named_so =
+        path.ends_with(".json") || path.ends_with(".yaml") || path.ends_with(".yml");
+    if (!documents && (is_named_so || (more_colons > 0 && !path.ends_with(".properties"))))
         parsed.syntax_error = documents.error();
     std::erase_if(parsed.file.documents, [&](const Yaml& each) {
         if (each.kind != Yaml::Kind::kMap) parsed.stray_line = each.line;

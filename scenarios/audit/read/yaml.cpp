@@ -235,6 +235,16 @@ std::string without_byte_order_marks(std::string_view text) {
     return result.append(text);
 }
 
+/// yaml-cpp reads all opening brackets before it reports the first, which can take gigabytes.
+bool has_many_open_brackets(std::string_view text) {
+    constexpr int kMaxOpen = 10'000;  // Brackets in strings and comments count too.
+    int open = 0;
+    return std::ranges::any_of(text, [&](char each) {
+        open += each == '[' || each == '{' ? 1 : (each == ']' || each == '}') && open > 0 ? -1 : 0;
+        return open > kMaxOpen;
+    });
+}
+
 /// Returns true if the line of an error is indented with a tab, which YAML forbids.
 bool has_tab_at(const std::string& text, int line) {
     std::istringstream lines(text);
@@ -261,10 +271,13 @@ std::string Yaml::items(std::string_view separator) const {
 sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
                                                     const std::string& path) {
     constexpr std::size_t kMaxYamlBytes = 8 << 20;
-    const bool is_json =
-        model::config::lowered(path).ends_with(".json") || nlohmann::json::accept(text);
-    if (!is_json && text.size() > kMaxYamlBytes)
+    const bool is_large = text.size() > kMaxYamlBytes;
+    const bool is_json = model::config::lowered(path).ends_with(".json") ||
+                         (is_large ? text.starts_with('{') : nlohmann::json::accept(text));
+    if (!is_json && is_large)
         return sim::Failure(FileError{path, 0, 0, "the YAML text has more than 8 MiB"});
+    if (!is_json && has_many_open_brackets(text))
+        return sim::Failure(FileError{path, 0, 0, "invalid YAML: nested too deeply"});
     YamlBuilder builder;
     try {
         std::istringstream stream(is_json ? "" : without_byte_order_marks(text));

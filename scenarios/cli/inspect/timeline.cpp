@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <re2/re2.h>
 #include <cstdint>
 #include <filesystem>
 #include <limits>
@@ -54,6 +55,18 @@ std::string page_path(const std::string& path, const reports::Timeline& page) {
     return fmt::format("{}-{}of{}{}", named.string(), page.page, page.pages, suffix);
 }
 
+/// Removes the pages of an earlier timeline, which may have had more of them.
+void remove_pages(const std::filesystem::path& path) {
+    const RE2 page(RE2::QuoteMeta(path.stem().string()) + R"(-\d+of\d+)" +
+                   RE2::QuoteMeta(path.extension().string()));
+    std::error_code ignored;
+    const auto folder = std::filesystem::absolute(path, ignored).parent_path();
+    for (const auto& each : std::filesystem::directory_iterator(folder, ignored)) {
+        if (RE2::FullMatch(each.path().filename().string(), page))
+            remove_output(each, OutputKind::kTimeline);
+    }
+}
+
 /// Writes a file, and appends its path to `written`.
 sim::Result<void, std::string> write_timeline(const std::string& path, std::string_view content,
                                               std::vector<std::string>& written) {
@@ -92,8 +105,11 @@ sim::Result<void, std::string> write_pages(const std::string& path, const SavedR
     if (format == Format::kText) return write_timeline(path, pages_as_text(pages, text), written);
     if (format == Format::kHtml)
         return write_timeline(
-            path, reports::html_report(run.summary, run.log, plan_without_secrets(run.plan)),
+            path,
+            reports::html_report(run.summary, run.log,
+                                 plan_without_secrets(without_checksum(run.plan))),
             written);
+    remove_pages(path);
     for (const reports::Timeline& page : pages) {
         const std::string name = page_path(path, page);
         if (format == Format::kMermaid) {

@@ -14,7 +14,8 @@ bool is_prompt(std::string_view line) {
         {line.find("$ "), line.find("% "), line.find("> "), line.find("# "), line.find("\u276f ")});
     const std::string_view before = line.substr(0, end);
     return end != line.npos && before.find_first_of("=\"'") == line.npos &&
-           (before.empty() || before.find('@') != line.npos || before.starts_with("PS "));
+           (before.empty() || before.find('@') != line.npos || before.starts_with("PS ") ||
+            before.starts_with("bash-"));
 }
 
 }  // namespace

@@ -19,6 +19,7 @@ namespace {
 
 /// The time to read properties is quadratic in their number.
 constexpr int kMaxProperties = 10'000;
+constexpr int kMaxLines = 100'000;
 constexpr std::string_view kBlanks = " \t\f";
 
 /// A line together with its continuation lines. Leading whitespace is removed from each line.
@@ -149,6 +150,9 @@ std::string escaped_for_properties(std::string_view text, std::u16string_view sp
 }  // namespace
 
 sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::string_view path) {
+    if (std::ranges::count(text, '\n') > kMaxLines)
+        return sim::Failure(
+            FileError{std::string(path), 0, 0, "the file has more than 100,000 lines"});
     BrokerFile file{.path = std::string(path)};
     Lines lines(text);
     for (int count = 1; const auto line = lines.next(); ++count) {

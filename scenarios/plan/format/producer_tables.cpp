@@ -99,10 +99,13 @@ template <class Record>
 sim::Result<std::vector<Record>, std::string> records_in_file(
     const std::string& path, sim::Result<Record, std::string> (*parse)(const std::string&)) {
     constexpr std::size_t kMaxFileBytes = 16 << 20;
+    constexpr std::ptrdiff_t kMaxLines = 1'000'000;  // The plan has a copy of each.
     if (auto file = os::open_input(path); !file) return sim::Failure(std::move(file.error()));
     if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored))
         return sim::Failure(path + ": expected a regular file");
     const auto text = TRY(os::read_text_file(path, kMaxFileBytes));
+    if (std::ranges::count(text, '\n') > kMaxLines)
+        return sim::Failure(path + ": it has more than 1,000,000 lines");
     std::istringstream stream(text);
     std::vector<Record> records;
     int number = 1;

@@ -153,28 +153,41 @@ std::string section(const std::string& name, const Table& table, int depth) {
     return fmt::format("\n[{}]\n{}{}", name, lines, sections);
 }
 
-/// Returns the first line in which tables and arrays are nested too deeply. toml++ limits brackets,
-/// but overflows its stack on a key with thousands of dots.
-std::optional<int> too_deep_line(std::string_view text) {
+/// Returns an error if the text is beyond a limit. toml++ limits only brackets. It overflows its
+/// stack on a key with thousands of dots, and needs gigabytes for millions of values.
+std::optional<FileError> exceeded_limit(std::string_view text, std::string_view path) {
     constexpr int kMaxDepth = 100;
+    constexpr int kMaxValues = 2'000'000;
+    constexpr std::size_t kMaxQuotedBytes = 1 << 20;  // ParseContext has the exact limit.
+    int values = 0;
     std::vector<int> outer{0};  // The depth inside each open bracket.
     int depth = 0;
     for (std::size_t at = 0; at < text.size(); ++at) {
         const char c = text[at];
+        const std::size_t start = at;
         if (c == '#') at = std::min(text.find('\n', at), text.size()) - 1;
         if (c == '"' || c == '\'') {
             const std::string quotes(text.substr(at, 3) == std::string(3, c) ? 3 : 1, c);
             at += quotes.size();
-            while (at < text.size() && !text.substr(at).starts_with(quotes))
+            while (at < text.size() && at - start <= kMaxQuotedBytes &&
+                   !text.substr(at).starts_with(quotes))
                 at += c == '"' && text[at] == '\\' ? 2U : 1U;
             while (quotes.size() > 1 && at + 1 < text.size() && text[at + 1] == c) ++at;
         }
         if (c == '.') ++depth;
         if (c == '[' || c == '{') outer.push_back(++depth);
         if ((c == ']' || c == '}') && outer.size() > 1) outer.pop_back();
-        if (c == ',' || c == '\n') depth = outer.back();
-        if (depth > kMaxDepth)
-            return static_cast<int>(std::ranges::count(text.substr(0, at), '\n')) + 1;
+        if (c == ',' || c == '\n') {
+            depth = outer.back();
+            ++values;
+        }
+        const char* limit = depth > kMaxDepth     ? "100 levels of tables and arrays"
+                            : values > kMaxValues ? "2,000,000 lines and values"
+                            : c != '#' && at - start > kMaxQuotedBytes ? "16 KiB in a string"
+                                                                       : nullptr;
+        if (!limit) continue;
+        const int line = static_cast<int>(std::ranges::count(text.substr(0, start), '\n')) + 1;
+        return FileError{std::string(path), line, 1, fmt::format("expected at most {}", limit)};
     }
     return std::nullopt;
 }
@@ -182,9 +195,7 @@ std::optional<int> too_deep_line(std::string_view text) {
 }  // namespace
 
 sim::Result<Table, FileError> read_toml(std::string_view text, std::string_view path) {
-    if (const auto line = too_deep_line(text))
-        return sim::Failure(FileError{std::string(path), *line, 1,
-                                      "expected at most 100 levels of tables and arrays"});
+    if (const auto error = exceeded_limit(text, path)) return sim::Failure(*error);
     // The packaged build of toml++ reports errors only by throwing exceptions.
     try {
         return table_of(toml::parse(text, path));

@@ -278,10 +278,11 @@ sim::Result<RunFolder, std::string> write_plans(Confirmation& all, const CommonO
         open_run_folder(all.folder, to_toml(all.adaptation.plan), {.files = kReportFiles}, common));
     if (folder.error()) return sim::Failure(*folder.error());
     all.folder = folder.path();
-    std::error_code ignored;
-    for (const auto& each : std::vector<std::filesystem::path>(
-             std::filesystem::directory_iterator(all.folder, ignored), {}))
-        remove_runs(each);
+    for (const char* name : {"model", kControlName}) remove_runs(all.folder / name);
+    for (std::size_t number = 1; number <= kMaxAttempts; ++number)
+        remove_runs(all.folder / attempt_name(number));
+    for (std::int64_t number = 1; number <= ColdRuns::kSeeds; ++number)
+        remove_runs(all.folder / cold_attempt_name(number));
     remove_output(all.folder / kControlPlanFile, OutputKind::kPlan);
     if (all.adaptation.control)
         TRY(write_output(all.folder / kControlPlanFile, OutputKind::kPlan,

@@ -101,6 +101,7 @@ CorpusJson json_of_entry(const CorpusEntry& corpus_entry) {
 
 /// Returns the file of a smaller plan for the same failure, if the corpus has one.
 std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
+    if (is_input(fs::path(folder) / place_in_corpus(failing.failure))) return failing.path;
     const auto corpus = read_corpus(folder);
     const CorpusEntry* corpus_entry = corpus ? find_open(*corpus, failing.failure) : nullptr;
     const auto size = [](const Plan& plan) { return to_toml(plan, Defaults::kOmitted).size(); };

@@ -365,6 +365,20 @@ void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFi
     print_head(settings, options, common);
 }
 
+/// Removes the results of an earlier hunt, which a CI job would take for those of this one.
+ExitCode reject_input(const LoadError& error, const HuntSettings& settings) {
+    remove_output(settings.junit, OutputKind::kJunit);
+    const HuntFiles files{settings.folder({}), {}};
+    const bool is_whole = settings.from_case.empty() && settings.only_case.empty() &&
+                          (settings.shard.empty() || !settings.out.empty());
+    if (std::error_code ignored;
+        is_whole && fs::exists(files.folder, ignored) && os::lock_folder(files.folder)) {
+        remove_output(files.folder / kHuntFile, OutputKind::kResult);
+        remove_output(files.page(), OutputKind::kPage);
+    }
+    return print_error(error);
+}
+
 ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
     HuntFiles files = files_of_hunt(settings, options);
     if (const auto claimed = files.claim(); !claimed)
@@ -457,7 +471,7 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
         return print_error(ExitCode::kUsage, "--all-probes does not work with -- COMMAND");
     }
     auto given = hunt_options(settings);
-    if (!given) return print_error(given.error());
+    if (!given) return reject_input(given.error(), settings);
     if (const auto checked = serve::check_programs(given->source.plan(0).app); !checked)
         return print_error_lines(checked.error().code, checked.error().why);
     if (!settings.virtual_time && !common.quiet)
@@ -521,7 +535,7 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
             progress.show([] { return "waiting for the runs that show them"; });
         });
     }
-    if (!options) return print_error(options.error());
+    if (!options) return reject_input(options.error(), settings);
     if (!settings.only_case.empty()) {
         return run_one_case(options->source.plan(options->seed + options->systematic->skipped),
                             options->seed, own_command("run", settings), settings, common);

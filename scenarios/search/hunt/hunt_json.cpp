@@ -187,7 +187,7 @@ std::string to_hunt_json(HuntResult result, const std::string& git) {
 
 sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text,
                                                     const std::string& path) {
-    if (reports::is_too_deep(text)) return sim::Failure(path + ": " + reports::kTooDeep);
+    if (reports::exceeds_limits(text)) return sim::Failure(path + ": " + reports::kLimitsOfJson);
     try {
         Json json = Json::parse(text);
         if (json.at("schema") != kSchema) {

@@ -77,6 +77,9 @@ LoadError no_failure(const std::string& path, const std::string& property, const
 std::string default_output(const FailingPlan& failing) {
     const std::filesystem::path path = failing.path;
     const std::string stem = path.stem().string();
+    // A second file in a corpus would count as a second failure.
+    if (failing.path.ends_with(place_in_corpus(failing.failure)))
+        return "out/" + stem + "-shrunk.toml";
     return path.parent_path() / (stem == "plan" ? std::string(kShrunkFile) : stem + "-shrunk.toml");
 }
 
@@ -179,7 +182,8 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     if (!failing) return print_error(failing.error());
     const std::string out =
         options.out.empty() ? free_name_of_plan(default_output(*failing)).string() : options.out;
-    if (options.out.empty()) {
+    if (std::error_code ignored; options.out.empty()) {
+        std::filesystem::create_directories(std::filesystem::path(out).parent_path(), ignored);
         const auto allowed = confine_path(out, {std::filesystem::path(out).parent_path()});
         if (!allowed) return print_error(ExitCode::kBadInput, allowed.error());
     }

@@ -9,6 +9,7 @@
 
 #include "scenarios/launch/load_plan.h"
 #include "scenarios/plan/app_plan.h"
+#include "scenarios/plan/hidden_text.h"
 #include "scenarios/serve/app/command_runner.h"
 #include "scenarios/serve/app/postgres.h"
 #include "scenarios/serve/sockets/service_relay.h"
@@ -44,7 +45,7 @@ public:
     /// Returns a name such as "app-1", "service-db" or "setup".
     std::string name_of(std::uint8_t program) const;
     /// Returns the first word of the user's command.
-    const std::string& program() const { return command_.front(); }
+    std::string program() const { return program_of(command_); }
 
     /// Removes what an earlier start of a copy or a service has left in the way of the next one.
     ProgramSpec prepare_start(std::uint8_t program);

@@ -25,25 +25,25 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
         std::erase(keys, "");
         return sim::Failure(error_reply(400, text, fmt::to_string(fmt::join(keys, "."))));
     };
-    bool is_too_deep = false;
+    bool exceeds_limits = false;
     const auto follow = [&](int depth, Json::parse_event_t event, const Json& parsed) {
-        is_too_deep = is_too_deep || depth > kDepthMax;
-        if (is_too_deep) return false;
+        exceeds_limits = exceeds_limits || depth > kDepthMax;
+        if (exceeds_limits) return false;
         keys.resize(static_cast<std::size_t>(depth));
         if (event == Json::parse_event_t::key) keys.back() = parsed.get<std::string>();
         return true;
     };
     try {
         Json value = Json::parse(body, follow);
-        if (!is_too_deep && value.is_object()) return value;
-        if (!is_too_deep)
+        if (!exceeds_limits && value.is_object()) return value;
+        if (!exceeds_limits)
             return rejection(fmt::format("expected a JSON object, not this {}", value.type_name()));
     } catch (const Json::exception& error) {
         constexpr std::size_t kShownBytesMax = 300;
         // The message starts with a prefix such as "[json.exception.parse_error.101] ", which is
         // removed below.
         const std::string_view what = error.what();
-        if (!is_too_deep)
+        if (!exceeds_limits)
             return rejection(
                 fmt::format("no JSON: {}", what.substr(what.find(' ') + 1, kShownBytesMax)));
     }

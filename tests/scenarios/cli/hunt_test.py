@@ -258,7 +258,8 @@ class Hunt(Hunts):
         plan = self.folder / self.kept()["kinds"][0]["plan"]
         files, size = set(self.folder.glob("corpus/*/*")), plan.stat().st_size
         self.assertEqual(self.assize("shrink", plan).returncode, HELD)
-        shrunk, = set(self.folder.glob("corpus/*/*")) - files
+        self.assertEqual(set(self.folder.glob("corpus/*/*")), files)
+        shrunk, = self.folder.glob("out/*-shrunk.toml")
         self.assertLess(shrunk.stat().st_size, size)
         self.assertEqual(plan.stat().st_size, size)
         self.assertIn("still fails", self.assize("corpus", "verify").stdout)

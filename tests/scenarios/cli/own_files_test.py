@@ -131,6 +131,10 @@ class Options(Files):
     def test_an_output_of_another_kind_and_a_second_use_of_a_name_are_rejected(self):
         self.run_loss(1, "--metrics=x")
         self.assize(CANNOT_WRITE, "replay", "out/latest", "--history=x")
+        self.write("Makefile", "all:\n")
+        self.assize(CANNOT_WRITE, "replay", "out/latest", "--summary=Makefile")
+        self.write("notes.txt", "# Notes\n" + self.assize(0, "timeline", "out/latest", "--all"))
+        self.assize(CANNOT_WRITE, "timeline", "out/latest", "-o", "notes.txt")
         self.assize(USAGE, "replay", "out/latest", "--history=y", "--metrics=./y")
 
     def test_an_emitted_scenario_is_replaced_until_it_is_edited(self):
@@ -161,7 +165,7 @@ class Folders(Files):
 
     def test_a_folder_that_no_run_has_written_is_kept(self):
         mine = [self.write("own/" + each, "mine") for each in (
-            "latest", "loss-1/logs/a.log", "loss-1/nodes/n", "loss-1/results.json")]
+            "latest", "loss-1/logs/a.log", "loss-1/nodes/n", "loss-1/report.html")]
         self.assertIn("own/loss-1.2/report.html", self.run_loss(1, "--out=own"))
         self.assertEqual([each.read_text() for each in mine], ["mine"] * 4)
         self.write("other/latest/mine", "mine")
@@ -175,6 +179,29 @@ class Folders(Files):
             os.utime(run / "plan.toml", (1050 - age, 1050 - age))
             self.run_loss(0, SAFE, "--out", name)
             self.assertEqual((self.folder / name / "loss-1.2").exists(), name == "kept")
+
+    def test_an_edited_plan_of_format_1_is_still_kept_after_it_was_run(self):
+        run = shutil.copytree(TESTS / "format1/files/loss-1", self.folder / "out/loss-1")
+        edited = self.edit(run / "plan.toml")
+        self.run_loss(1, scenario=run / "plan.toml")
+        self.run_loss(0, SAFE)
+        self.assertEqual((run / "plan.toml").read_text(), edited)
+
+    def test_a_run_keeps_the_names_that_only_a_session_writes(self):
+        self.run_loss(1)
+        mine = self.write("out/loss-1/app/main.py", "mine")
+        self.assertIn("out/loss-1/report.html", self.run_loss(0, SAFE))
+        self.assertTrue(mine.exists())
+
+    def test_a_rejected_hunt_and_a_shorter_timeline_leave_nothing_stale(self):
+        self.assize(0, "hunt", *ARGUMENTS["hunt"], SAFE, "--junit=hunt.xml")
+        self.assize(65, "hunt", *ARGUMENTS["hunt"], "--set=wrong=1", "--junit=hunt.xml")
+        self.assertEqual([each.name for each in self.folder.rglob("hunt.*")], [])
+        self.run_loss(1)
+        self.assize(0, "timeline", "out/latest", "--all", "--rows=500", "-o", "page.mmd")
+        self.assertTrue(list(self.folder.glob("page-*")))
+        self.assize(0, "timeline", "out/latest", "--all", "-o", "page.mmd")
+        self.assertEqual([each.name for each in self.folder.glob("page*")], ["page.mmd"])
 
     def test_a_shrunk_plan_is_removed_only_with_the_failure_of_its_run(self):
         shrunk = self.folder / "out/loss-1/shrunk.toml"
@@ -229,6 +256,7 @@ class Corpus(Files):
         self.assertIn("was added", self.assize(0, "corpus", "add", "out/latest"))
         self.assertIn("was replaced", self.assize(0, "corpus", "add", "out/latest"))
         entry, = self.folder.glob("corpus/*/*.toml")
+        self.assertIn("already has", self.assize(0, "corpus", "add", entry))
         edited = self.edit(entry)
         self.assertIn(".2.toml", self.assize(0, "corpus", "add", "out/latest"))
         self.assize(0, "shrink", entry, "--budget=1s")

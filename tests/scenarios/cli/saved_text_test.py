@@ -182,6 +182,20 @@ class Limits(Inputs):
                 self.assertRegex(self.rejected(*command.split(), name.split("/")[0]),
                                  "100 levels|too deep")
 
+    def test_millions_of_values_are_rejected(self):
+        many = 20_000_000
+        for command, name, text, limit in (
+                ("run", "x.toml", "a = [" + "1," * many + "]", "2,000,000 lines and values"),
+                ("run", "x.toml", "title = '" + "a" * many + "'", "16 KiB"),
+                ("audit", "x.yaml", "[" * (many // 3), "too deeply"),
+                ("audit", "x.json", "[" + "1," * many + "1]", "too large"),
+                ("check", "x.edn", "{:value [" + "1 " * many + "]}", "4,000,000 values"),
+                ("check", "x.jsonl", '{"value":[' + "1," * many + "1]}", "4,000,000 values"),
+                ("hunt --merge", "hunt.json", "[" + "{}," * many + "1]", "4,000,000 values")):
+            with self.subTest(name):
+                (self.folder / name).write_text(text)
+                self.assertIn(limit, self.rejected(*command.split(), name))
+
     def test_a_deep_key_of_an_option_is_rejected(self):
         self.rejected(*RUN, "--set", "a" + ".a" * 50_000 + "=1")
 

@@ -102,6 +102,16 @@ class Secrets(ServeTest):
                   *command)
         self.assert_no_leak(private=["*.toml", "session.bin"])
 
+    def test_unusual_secrets_in_a_command_that_cannot_start_are_hidden(self):
+        unusual = ["--password", "$made-up", "jdbc:sqlserver://h;user=sa;pwd=made-up",
+                   "postgres://u:made-up'x@h", "postgres://u:made-up/b?c@h/db",
+                   "https://h/cb#access=made-up"]
+        for command in ["API_TOKEN=made-up", "true"], ["true --key made-up"], ["false", *unusual]:
+            code = 1 if command[0] == "false" else 127
+            self.call(code, "serve", "--port=0", "--", *command)
+            self.call(code, "serve", "--virtual-time", "--", *command)
+        self.assert_no_leak()
+
     def test_the_secrets_of_settings_are_in_no_file(self):
         broker = self.folder / "server.properties"
         broker.write_text(f"node.id=1\nprocess.roles=broker,controller\n"

@@ -38,6 +38,11 @@ void add_mounted_scripts(const std::string& target, const ComposeService::Mount&
     // check_script() notes that the file may change the configuration.
     if (!is_named)
         container.preparation.push_back({"source", mount.part.file->path, mount.line, false});
+    if (!file && is_named && word->text.ends_with(".sh"))
+        reading.deployment.questions.insert(
+            fmt::format("Put the script that {} runs as {} in its place, because it may change "
+                        "settings or create topics.",
+                        container.name, word->text));
     if (!file) return;
     const auto inner = shell_words(fmt::format("{}", fmt::join(file->lines, "\n")), *file, {});
     if (is_named &&
@@ -320,9 +325,14 @@ bool is_compose(const InputFile& file) {
     const Yaml& root = file.documents[0];
     // Also accept a file that has networks but no services, because a Compose configuration can be
     // split into several files.
-    return !root["image"] &&
-           (root["services"].kind == Yaml::Kind::kMap ||
-            root["include"].kind == Yaml::Kind::kList || (root["networks"] && root["version"]));
+    const auto is_section = [](const Yaml& each) {
+        return each.key == "networks" || each.key == "volumes" || each.key == "name" ||
+               each.key.starts_with("x-");
+    };
+    const bool is_part = (root["networks"] || root["volumes"].kind == Yaml::Kind::kMap) &&
+                         (root["version"] || std::ranges::all_of(root.children, is_section));
+    return !root["image"] && (root["services"].kind == Yaml::Kind::kMap ||
+                              root["include"].kind == Yaml::Kind::kList || is_part);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -50,7 +51,12 @@ void read_topics_of_command(const Container& container, Reading& reading) {
             std::ranges::move(parts_of(word.text, '='), std::back_inserter(words));
     }
     const auto is_tool = [](const std::string& word) { return has_any_part(word, "kafka-topics"); };
-    bool are_all_known = true;
+    // A script can also change a topic later, or call the tool through a variable.
+    std::ptrdiff_t unknown = std::ranges::count(words, "--create");
+    if (sim::contains(words, "--alter") &&
+        (sim::contains(words, "--topic") || sim::contains(words, "topics") ||
+         sim::contains(words, "brokers")))
+        ++unknown;
     for (auto call = std::ranges::find_if(words, is_tool); call != words.end();) {
         const auto end = std::find_if(call + 1, words.end(), is_tool);
         const std::span<const std::string> options(std::exchange(call, end), end);
@@ -63,8 +69,12 @@ void read_topics_of_command(const Container& container, Reading& reading) {
         if (const auto& topics = reading.deployment.topics;
             sim::find_by(topics, topic.name, &Topic::name))
             topic.name += fmt::format("-{}", topics.size());
+        std::set<std::string> seen;
         for (std::size_t i = 0; i + 1 < options.size(); ++i) {
             const std::string& value = options[i + 1];
+            // A second use of these options belongs to a later command.
+            const bool is_single = options[i] == "--topic" || options[i] == "--create";
+            if (is_single && !seen.insert(options[i]).second) break;
             if (options[i] == "--topic" && model::metadata::is_valid_topic_name(value)) {
                 topic.name = value;
             } else if (options[i] == "--replication-factor") {
@@ -76,10 +86,19 @@ void read_topics_of_command(const Container& container, Reading& reading) {
                             {value, options[i + 2], container.path, container.line}, topic.config);
             }
         }
-        are_all_known &= topic.replication_factor > 0;
+        unknown -= topic.replication_factor > 0 ? 1 : 0;
         if (topic.replication_factor > 0) reading.deployment.topics.push_back(std::move(topic));
     }
-    if (are_all_known) return;
+    const auto mentions_kafka = [](const std::string& word) {
+        return has_any_part(word, "kafka-topics kafka-configs");
+    };
+    if (unknown == 0 || std::ranges::none_of(words, mentions_kafka)) return;
+    if (sim::find_by(reading.deployment.sources, Format::kTopicDescriptions, &Source::format))
+        return;
+    reading.deployment.questions.insert(
+        fmt::format("Add the output of kafka-topics --describe, because {} creates or changes "
+                    "topics in a way that the audit cannot read.",
+                    container.name));
     reading.ignore(Note::Weight::kLoss,
                    fmt::format("The topics that {} creates are not known. Add a file with the "
                                "output of kafka-topics --describe.",

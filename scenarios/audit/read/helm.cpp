@@ -175,15 +175,15 @@ bool is_helm_values(const InputFile& file) {
     const ChartValues values({&file, 1});
     const Yaml& image = values["image"].node;
     if (const std::string name = "/" + image["repository"].text; image["repository"]) {
-        // Bitnami's chart runs only Bitnami's image, but the image may be in another repository. So
-        // accept any image named "kafka", unless it is from another known publisher.
+        // Bitnami's image may be in any repository, but not in that of another known publisher.
         return name.ends_with("/kafka") && !has_any_part(name, "/apache/ /wurstmeister/ /strimzi/");
     }
-    if (!image.text.empty()) return false;
+    if (!image.text.empty() || values.has("bootstrapServers")) return false;
     if (values.has("kraft listeners.client listeners.interbroker controller.controllerOnly "
                    "provisioning.topics defaultReplicationFactor offsetsTopicReplicationFactor "
                    "autoCreateTopicsEnable deleteTopicEnable auth.clientProtocol "
-                   "externalAccess.autoDiscovery overrideConfiguration kraftVersion")) {
+                   "externalAccess.autoDiscovery overrideConfiguration kraftVersion "
+                   "provisioning.postScript")) {
         return true;
     }
     // Many unrelated charts also have the following keys, so the file must also mention Kafka.

@@ -32,6 +32,7 @@ std::string with_references(std::string text, const Container& container) {
 }
 
 const Yaml& pod_of(const Yaml& resource) {
+    if (resource["kind"].text == "CronJob") return pod_of(resource["spec"]["jobTemplate"]);
     return resource["kind"].text == "Pod" ? resource["spec"] : resource["spec"]["template"]["spec"];
 }
 
@@ -413,7 +414,8 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
         }
         if (!is_server && kind != "ConfigMap")
             reading.ignored_names["Other resources are not read"].insert(kind);
-        if (each.node["metadata"]["ownerReferences"] && !is_server && kind != "Job") continue;
+        if (each.node["metadata"]["ownerReferences"] && !is_server && !kind.ends_with("Job"))
+            continue;
         const Yaml& pod_spec = pod_of(each.node);
         for (const Yaml& spec : pod_spec["initContainers"].children) {
             read_topics_of_command(PodTemplate(each, all, unused).container_of(spec), reading);
@@ -429,7 +431,8 @@ void read_kubernetes(const std::vector<InputFile>& files, Reading& reading) {
             }
             const Container container = PodTemplate(each, all, unused).container_of(spec);
             read_topics_of_command(container, reading);
-            if (!is_server && kind != "Job" && container.kind() != Container::Kind::kOther) {
+            if (!is_server && !kind.ends_with("Job") &&
+                container.kind() != Container::Kind::kOther) {
                 reading.reject(
                     each.file.path, spec.line,
                     fmt::format(

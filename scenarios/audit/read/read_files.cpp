@@ -203,7 +203,8 @@ const Reader* reader_of(const InputFile& file, const std::vector<Source>& earlie
     const auto is_value = [](const Yaml& each) {
         return has_any_part(each.key,
                             "kafka controller broker persistence replicaCount Config extraEnvVars "
-                            "provisioning image resources metrics listeners externalAccess log");
+                            "provisioning image resources metrics listeners externalAccess "
+                            "logsDirs logPersistence logRetention logFlush logSegment");
     };
     return std::ranges::any_of(file.documents[0].children, is_value) &&
                    file.documents[0]["apiVersion"].line == 0
@@ -313,6 +314,12 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
             for (const int line : overridden_lines(*sim::text_of_file(text)))
                 reading.ignore_overridden(path, line);
         }
+        // Values such as extraDeploy can have a Job that creates topics.
+        const auto creates = [](const std::string& line) { return has_any_part(line, "--create"); };
+        if (reader == &kHelmReader && std::ranges::any_of(parsed->file.lines, creates))
+            reading.deployment.questions.insert("Pass the output of helm template instead of " +
+                                                path +
+                                                ", because it has a script that creates topics.");
         parsed->file.source = sources.size();
         sources.push_back({path, reader->format});
         files[reader->format].push_back(std::move(parsed->file));

@@ -219,6 +219,7 @@ private:
         if (others.size() != 1) return;
         activate_after_included({*others.begin()});
         unresolved_.reset();
+        is_chosen_by_file_ = true;
         reading_.assume(
             Note::Weight::kLoss,
             fmt::format("The profile {} is active, because its file is given.", *others.begin()),
@@ -266,6 +267,20 @@ private:
                             "Kafka's settings depend on the profile; name it in "
                             "spring.profiles.active, or pass the file of only one profile");
         }
+        const auto decides = [](const ClientSetting& each) {
+            return has_any_part(
+                model::config::lowered(each.written.key),
+                "acks idempotence retries commit ack-mode ackmode isolation offset transaction");
+        };
+        // The environment usually selects the profile, unless the files name it literally.
+        const auto active = base_.find("spring.profiles.active");
+        if ((!active || has_any_part(active->value, "${")) && !is_chosen_by_file_ &&
+            std::ranges::any_of(document.settings, decides)) {
+            reading_.deployment.questions.insert(
+                fmt::format("Name the active profile in spring.profiles.active, because the "
+                            "profile {} changes Kafka's clients.",
+                            profile));
+        }
         loaded_.inactive =
             fmt::format("The profile {} is not active (spring.profiles.active is {}).", profile,
                         fmt::join(active_, ", "));
@@ -307,6 +322,7 @@ private:
     ProfileNames active_;                // A later profile overrides an earlier profile.
     std::optional<Written> selection_;   // The property that selects the profiles.
     std::optional<Written> unresolved_;  // The place that leaves the profiles open, if any.
+    bool is_chosen_by_file_ = false;
 };
 
 }  // namespace

@@ -45,6 +45,12 @@ class ClientTest(unittest.TestCase):
 
 
 class SpringProfiles(ClientTest):
+    def test_a_profile_that_the_environment_may_select_prevents_a_pass(self):
+        for main, asks in (("a: b", True), ("spring.profiles.active: ${PROFILE:dev}", True),
+                           ("spring.profiles.active: dev", False)):
+            done, _ = self.audit({"application.yml": f"{main}\n{ACKS}all\n{FAST}"}, None, "--json")
+            self.assertEqual("Name the active profile" in done.stdout, asks, main)
+
     def test_the_last_active_profile_wins_in_any_order_of_files(self):
         files = {"application-fast.yml": ACKS + "1", "application-prod.yml": ACKS + "all",
                  "application.yml": "spring.profiles.active: prod,fast"}

@@ -45,6 +45,7 @@ class Reading(unittest.TestCase):
         result = json.loads(done.stdout)
         self.volumes = [node["volume"] for node in result["read"]["nodes"]]
         self.topics = [name for group in result["read"]["groups"] for name in group["topics"]]
+        self.questions = result["questions"]
         self.notes = " ".join(note["text"] for note in result["assumed"] + result["ignored"])
         return tomllib.loads((self.folder.path / "read.toml").read_text())["cluster"]["config"]
 
@@ -216,6 +217,28 @@ class Documents(Reading):
     def test_resources_without_a_separator_stop_the_audit(self):
         self.assert_rejected("t.yaml:6:.*---", compose(), {"t.yaml": TOPIC % "a" + TOPIC % "b"},
                              "compose.yaml", "t.yaml")
+
+
+class UnreadTopics(Reading):
+    def test_a_script_that_the_audit_cannot_follow_prevents_a_pass(self):
+        create = "--create --topic %s --replication-factor 1"
+        described = ("Topic: b\tPartitionCount: 1\tReplicationFactor: 1\tConfigs:\n"
+                     "\tTopic: b\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n")
+        for script, asks in ((f"kafka-topics {create % 'a'}; kafka-console-producer --topic b", 0),
+                             (f"T=kafka-topics; $$T {create % 'a'}; $$T {create % 'b'}", 1),
+                             (f"kafka-topics {create % 'a'}; kafka-configs --alter --topic a", 1),
+                             (f"kafka-topics {create % 'a'}; kafka-topics --create --topic b", 1)):
+            with self.subTest(script):
+                text = compose() + f"  init:\n    image: alpine\n    command: sh -c '{script}'\n"
+                self.read(text)
+                self.assertIn("a", self.topics)
+                self.assertEqual(len(self.questions), asks, self.questions)
+                self.read(text, {"topics.txt": described}, "compose.yaml", "topics.txt")
+                self.assertEqual(self.questions, [])
+
+    def test_a_file_with_only_networks_belongs_to_the_project(self):
+        self.read(compose(), {"common.yml": "networks: {a: {}}\n"}, "common.yml", "compose.yaml")
+        self.assertEqual(len(self.volumes), 1)
 
 
 if __name__ == "__main__":

@@ -365,7 +365,6 @@ std::map<std::string, ComposeService::Mount> ComposeService::mounts(Reading& rea
     const auto add = [&](const std::string& target, const Mount& mount) {
         all.insert_or_assign((fs::path(target) / "").lexically_normal().parent_path(), mount);
     };
-    std::set<std::string> targets;
     std::vector<Part> with_lent = lent_parts;
     with_lent.insert(with_lent.end(), parts.begin(), parts.end());
     for (const Part& part : with_lent) {
@@ -383,13 +382,7 @@ std::map<std::string, ComposeService::Mount> ComposeService::mounts(Reading& rea
             const bool is_tmpfs = resolved(each["type"].text, reading) == "tmpfs" ||
                                   volumes_in_memory.contains(source) ||
                                   source.starts_with("/dev/shm");
-            // Compose merges mounts by the text of their targets, and then rejects equal paths.
-            const std::string& target = words.back();
-            if (targets.contains(target.ends_with('/') ? target.substr(0, target.size() - 1)
-                                                       : target + "/"))
-                reading.reject(part.file->path, each.line, "this folder is already mounted");
-            targets.insert(target);
-            add(target, {is_tmpfs ? kInMemory : source, part, each.line});
+            add(words.back(), {is_tmpfs ? kInMemory : source, part, each.line});
         }
         for (const Yaml& each : (*part.node)["volumes_from"].children) {
             if (!each.text.starts_with("container:")) continue;

@@ -88,6 +88,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         } else {
             parsed.file.properties = std::move(properties->properties);
         }
+        // The YAML parser takes a line such as "a=b" for a key without a value.
+        if (parsed.syntax_error && more_colons <= 0) parsed.file.documents.clear();
     }
     if (auto& error = parsed.syntax_error)
         error = likely_cause(text, path, error->line).value_or(*error);

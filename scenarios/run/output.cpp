@@ -51,11 +51,11 @@ constexpr Mark kMarks[] = {
     {OutputKind::kSummary, "", kEndOfSummary},
 };
 
-/// A timeline as text has only its title above the headings of its columns. Notes into which a user
-/// has pasted one usually have an empty line or a heading of Markdown there.
+/// A timeline as text has only its title and an empty line above the headings of its columns. Notes
+/// into which a user has pasted one usually have another paragraph or a Markdown heading there.
 bool is_timeline_text(std::string_view text) {
     const std::size_t headings = text.find("\n    t / ms ");
-    return headings < text.find("\n\n") && !text.starts_with('#');
+    return headings == text.find("\n\n") + 1 && !text.starts_with('#');
 }
 
 std::string_view name_of(OutputKind kind) {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-
 #include <re2/re2.h>
+
 #include <cstdint>
 #include <filesystem>
 #include <limits>

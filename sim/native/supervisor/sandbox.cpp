@@ -194,8 +194,11 @@ void isolate(Launch& launch) {
     prctl(PR_SET_TSC, PR_TSC_SIGSEGV);  // The instruction rdtsc would reveal the real time.
     execvpe(launch.arguments.front(), launch.arguments.data(), launch.environment.data());
     std::array<char, 512> line;
-    const auto end = fmt::format_to_n(line.data(), line.size(), "cannot start {}: {}\n",
-                                      launch.arguments.front(), strerrordesc_np(errno));
+    // A whole command or an assignment in the place of the program can contain a secret.
+    const std::string_view given = launch.arguments.front();
+    const std::string_view name = given.substr(0, given.find_first_of(" ="));
+    const auto end = fmt::format_to_n(line.data(), line.size(), "cannot start {}{}: {}\n", name,
+                                      name == given ? "" : "...", strerrordesc_np(errno));
     _exit(write(2, line.data(), static_cast<std::size_t>(end.out - line.data())) < 0 ? 126 : 127);
 }
 

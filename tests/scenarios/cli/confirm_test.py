@@ -206,7 +206,7 @@ class Confirm(WithStandIn):
             self.addCleanup(os.close, lock)
             fcntl.flock(lock, fcntl.LOCK_EX)
             answer = self.call(PROGRAM, command, self.plan(DUPLICATE), "--on", self.on, "--seed=1",
-                               "--real-time", code=int(command == "run"))
+                               "--real-time", code=0)
             self.assertIn(f"is in use by another command, so the results are in out/{name}.2",
                           answer.stderr)
             self.assertEqual(list(folder.iterdir()), [])

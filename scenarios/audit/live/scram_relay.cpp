@@ -31,7 +31,7 @@ std::string librdkafka_setting(const rd_kafka_conf_t& conf, const char* key) {
     if (rd_kafka_conf_get(&conf, key, nullptr, &size) != RD_KAFKA_CONF_OK) return {};
     std::string value(size, '\0');
     rd_kafka_conf_get(&conf, key, value.data(), &size);
-    return value.c_str();
+    return value.substr(0, value.find('\0'));
 }
 
 /// Appends `count` bytes of a blocking stream to `bytes`. Returns false if the stream ends first.
@@ -102,7 +102,7 @@ sim::Result<AdminSettings, std::string> ScramRelay::take_over(AdminSettings conf
     tls_owner_.reset(rd_kafka_new(RD_KAFKA_PRODUCER, conf.get(), error, sizeof error));
     CRYPTO_free_ex_index(CRYPTO_EX_INDEX_SSL_CTX, index);
     if (!tls_owner_) return sim::Failure<std::string>(error);
-    static_cast<void>(conf.release());  // The handle now owns the configuration.
+    [[maybe_unused]] const rd_kafka_conf_t* owned_by_handle = conf.release();
     if (uses_tls && !tls_) {
         return sim::Failure<std::string>(
             "SCRAM over TLS needs librdkafka 2.6.1, or one that uses the system's OpenSSL");
@@ -203,7 +203,7 @@ sim::Result<void, RelayProblem> ScramRelay::start_tls(BIO& stream, const std::st
 
 sim::Result<void, RelayProblem> ScramRelay::log_in(BIO& stream) const {
     using namespace model::security;
-    const auto rejected = [](std::string why) { return sim::Failure(Problem{why, true}); };
+    const auto rejected = [](const std::string& why) { return sim::Failure(Problem{why, true}); };
     const auto exchange = [&](const std::string& token) -> sim::Result<std::string, Problem> {
         const model::wire::SaslAuthenticateRequest request{model::wire::Bytes::copy_of(token)};
         const auto response = TRY(ask_during_login(stream, request, 0, client_id_));

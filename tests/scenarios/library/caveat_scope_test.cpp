@@ -262,6 +262,7 @@ const std::vector<Pairing> kPairings{
     {"deleted-epochs-hide-divergence",
      kAfter,
      {kDirtyRead, kDuplicate, kLoss, kRepeat, kSkip, kStuckGroup, kTwoOwners}},
+    {"disk-stays-full", kBefore, {kSkip}},
     {"downgrade-stores-target-assignment", kAfter, {kTwoOwners}},
     {"eligible-replicas-stay-down", kBefore, {kSkip}},
     {"endless-reassignment", kAfter, {kSkip}},

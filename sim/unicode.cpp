@@ -36,8 +36,8 @@ Result<std::string, std::string> text_of_file(std::string_view bytes) {
     return std::move(text) += bytes;
 }
 
-std::string replace_invalid_utf8(std::string_view text, char replacement) {
-    return utf8::replace_invalid(text, static_cast<char32_t>(replacement));
+std::string replace_invalid_utf8(std::string_view text, char32_t replacement) {
+    return utf8::replace_invalid(text, replacement);
 }
 
 void append_utf8(std::string& text, char32_t code) {

@@ -34,7 +34,7 @@ constexpr bool begins_character(char byte) {
 }
 
 /// Returns the text with `replacement` in place of each invalid sequence.
-std::string replace_invalid_utf8(std::string_view text, char replacement);
+std::string replace_invalid_utf8(std::string_view text, char32_t replacement);
 
 /// Half of a surrogate pair becomes three bytes that are not UTF-8.
 void append_utf8(std::string& text, char32_t code);

@@ -34,16 +34,23 @@ struct Advice {
     std::int64_t further_seeds = 0;  // The number of other seeds with which the fix also helped.
     bool passes = true;              // False if the run fails with the fix.
     std::pair<std::string, std::string> identity = {};  // See Obstacle::identity.
+    /// For change::kReplicas, the brokers that `present` and `proposed` name, in ascending order.
+    std::pair<std::vector<std::int32_t>, std::vector<std::int32_t>> replicas = {};
 };
 
+/// Advice::present for a limit that is not set.
+inline constexpr std::string_view kUnlimitedValue = "unlimited";
+
 inline bool is_raised(const Advice& change) {
-    return change.present != "unlimited" &&
+    return change.present != kUnlimitedValue &&
            std::atoll(change.proposed.c_str()) > std::atoll(change.present.c_str());
 }
 
 /// The keys of the changes that are not settings of Kafka, and that several layers know.
 namespace change {
+inline constexpr std::string_view kDeadLetters = "dead-letter topic";
 inline constexpr std::string_view kMembers = "members";
+inline constexpr std::string_view kReplicas = "replicas";
 inline constexpr std::string_view kRestart = "restart";  // Advice::proposed is its time.
 inline constexpr std::string_view kThrottle = "replication throttle";
 }  // namespace change

@@ -53,9 +53,10 @@ struct AccessRejection {
     std::string principal = {};
     std::string operation = {};  // An ACL operation, "login" or "handshake".
     std::string resource = {};   // For example, "Topic:orders". Empty for a login or a handshake.
-    /// A sentence that names the principal, the operation and the resource.
-    sim::Sentence reason = {};
-    sim::Sentence fix = {};  // The ACL or setting that would give the client access.
+    /// A clause that names the principal, the operation and the resource.
+    sim::Sentence what = {};
+    sim::Sentence reason = {};  // The same clause, followed by its cause if that is known.
+    sim::Sentence fix = {};     // The ACL or setting that would give the client access.
     std::int64_t times = 1;
     sim::EventId first{0};
     bool has_command = false;  // True if `fix` ends with a command.

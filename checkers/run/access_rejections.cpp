@@ -34,24 +34,30 @@ std::string acl_options(model::AclAction operation, model::AclResource type,
            (name.empty() ? "NAME" : sim::for_shell(name));
 }
 
+/// Sets what has happened, and why.
+AccessRejection worded(AccessRejection rejection, const std::string& what,
+                       std::string_view why = "") {
+    rejection.what = what;
+    rejection.reason = why.empty() ? what : fmt::format("{}, because {}", what, why);
+    return rejection;
+}
+
 AccessRejection explain_login(const model::LoginFailed& event, std::string_view by) {
     using enum model::LoginFailure;
     const std::string user = event.name.empty() ? "a client" : fmt::format("User:{}", event.name);
     const auto login = [&](std::string_view why, std::string fix) {
-        return AccessRejection{
-            .principal = event.name.empty() ? "" : user,
-            .operation = "login",
-            .reason = fmt::format("{} could not log in, because {}", user, why),
-            .fix = std::move(fix),
-            .has_command = event.reason == kWrongPassword && event.detail != "PLAIN"};
+        return worded({.principal = event.name.empty() ? "" : user,
+                       .operation = "login",
+                       .fix = std::move(fix),
+                       .has_command = event.reason == kWrongPassword && event.detail != "PLAIN"},
+                      user + " could not log in", why);
     };
     const auto handshake = [&](std::string_view why, std::string fix) {
-        return AccessRejection{
-            .principal = std::string(event.name),
-            .operation = "handshake",
-            .reason = fmt::format("{} rejected the certificate{}{}, because {}", by,
-                                  event.name.empty() ? "" : " ", event.name, why),
-            .fix = std::move(fix)};
+        return worded(
+            {.principal = std::string(event.name), .operation = "handshake", .fix = std::move(fix)},
+            fmt::format("{} rejected the certificate{}{}", by, event.name.empty() ? "" : " ",
+                        event.name),
+            why);
     };
     const std::string detail = event.detail.empty() ? "" : fmt::format(" ({})", event.detail);
     switch (event.reason) {
@@ -92,12 +98,12 @@ AccessRejection explain_login(const model::LoginFailed& event, std::string_view 
                              : "update the client");
         case kLoginExpired: break;
     }
-    return {.principal = user,
-            .operation = "login",
-            .reason = fmt::format("the login of {} had expired when its request was read", user),
-            .fix =
-                "raise connections.max.reauth.ms: either the client does not re-authenticate "
-                "(KIP-368), or it does and its request waited behind a slow one"};
+    return worded({.principal = user,
+                   .operation = "login",
+                   .fix = "raise connections.max.reauth.ms: either the client does not "
+                          "re-authenticate (KIP-368), or it does and its request waited behind a "
+                          "slow one"},
+                  fmt::format("the login of {} had expired when its request was read", user));
 }
 
 /// Explains a failed TLS handshake of a real client, as reported by the gateway of `assize serve`.
@@ -105,21 +111,20 @@ AccessRejection explain_login(const model::LoginFailed& event, std::string_view 
 /// so the text says only "a client" and "a broker".
 AccessRejection explain_real_tls(const model::LoginFailed& event) {
     AccessRejection rejection = explain_login(event, "a broker");
+    const std::string by_broker = "a broker rejected the certificate of a client";
     if (event.ended_by == model::RealTlsSide::kClient) {
-        rejection.reason = "a client rejected the certificate of a broker";
+        rejection = worded(rejection, "a client rejected the certificate of a broker");
         rejection.fix =
             "give the client $ASSIZE_CLIENT_CONFIG/ca.pem as ssl.ca.location or "
             "ssl.truststore.location; a certificate of your own must be valid for the host, and "
             "now";
     } else if (event.reason == model::LoginFailure::kCertificateNotTrusted) {
-        rejection.reason =
-            "a broker rejected the certificate of a client, because its issuer is not trusted";
+        rejection = worded(rejection, by_broker, "its issuer is not trusted");
         rejection.fix =
             "give the client a client.pem of $ASSIZE_CLIENT_CONFIG, or add its issuer to the "
             "truststore in --broker-config";
     } else if (event.reason == model::LoginFailure::kCertificateExpired) {
-        rejection.reason =
-            "a broker rejected the certificate of a client, because it is not valid now";
+        rejection = worded(rejection, by_broker, "it is not valid now");
         rejection.fix = "renew the client's certificate";
     }
     return rejection;
@@ -192,19 +197,21 @@ AccessRejection AccessRejections::explain(const model::AccessDecided& payload,
     } else if (payload.operation == model::AclAction::kClusterAction) {
         fix += " (or, for a node: add its principal to super.users)";
     }
-    return {.principal = std::string(payload.principal),
-            .operation = std::string(to_string(payload.operation)),
-            .resource = fmt::format("{}:{}", to_string(payload.resource_type), payload.resource),
-            .reason = fmt::format(
-                "{} was denied {}, because {}", payload.principal,
-                right_text(payload.operation, payload.resource_type, payload.resource), why),
-            .fix = std::move(fix),
-            .has_command = has_command};
+    return worded(
+        {.principal = std::string(payload.principal),
+         .operation = std::string(to_string(payload.operation)),
+         .resource = fmt::format("{}:{}", to_string(payload.resource_type), payload.resource),
+         .fix = std::move(fix),
+         .has_command = has_command},
+        fmt::format("{} was denied {}", payload.principal,
+                    right_text(payload.operation, payload.resource_type, payload.resource)),
+        why);
 }
 
 void AccessRejections::add(AccessRejection rejection, sim::HostId peer, const Events& event) {
-    for (std::string* text : std::array<std::string*, 4>{&rejection.principal, &rejection.resource,
-                                                         &rejection.reason, &rejection.fix}) {
+    for (std::string* text :
+         std::array<std::string*, 5>{&rejection.principal, &rejection.resource, &rejection.what,
+                                     &rejection.reason, &rejection.fix}) {
         *text = printable(*text);
     }
     count_ += 1;

@@ -56,6 +56,7 @@ static void members(JsonMembers& json, SizedDependence& each) {
         json.member("largest").reject("the size of an effect");
     json.required("finding", each.finding);
     json.optional("elsewhere", each.elsewhere, each.elsewhere);
+    json.optional("changes_other_effect", each.changes_other_effect, each.changes_other_effect);
     json.optional("other_reason", each.other_reason, !each.other_reason.empty());
 }
 // NOLINTEND(misc-use-anonymous-namespace)

@@ -63,6 +63,7 @@ static void members(JsonMembers& json, checkers::AccessRejection& rejection) {
     json.required("principal", rejection.principal);
     json.required("operation", rejection.operation);
     json.required("resource", rejection.resource);
+    json.optional("what", rejection.what, !rejection.what.empty());
     json.required("reason", rejection.reason);
     json.required("remedy", rejection.fix);
     json.required("times", rejection.times);

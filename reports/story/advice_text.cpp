@@ -92,7 +92,7 @@ std::string change_in_words(const checkers::Advice& advice, std::vector<std::str
             "Throttle the replication with leader.replication.throttled.rate={0} and "
             "follower.replication.throttled.rate={0}.",
             advice.proposed);
-    if (advice.key == "replicas")
+    if (advice.key == checkers::change::kReplicas)
         return fmt::format("Move the replicas {} of {} to the brokers {}.", advice.present,
                            listed(where), advice.proposed);
     if (advice.key == checkers::change::kMembers)
@@ -100,7 +100,7 @@ std::string change_in_words(const checkers::Advice& advice, std::vector<std::str
                            advice.present);
     if (advice.key == "flush()")
         return fmt::format("Call flush() before abortTransaction() in {}.", listed(where));
-    if (advice.key == "dead-letter topic")
+    if (advice.key == checkers::change::kDeadLetters)
         return fmt::format(
             "Let {} send such a record to a dead-letter topic after a limited number of retries.",
             listed(where));

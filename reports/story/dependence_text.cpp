@@ -68,9 +68,9 @@ std::string condition_of_one(const Advice& change) {
         return fmt::format("with a replication throttle of {} bytes a second", value);
     if (key == "controller.quorum.voters" || key == "zookeeper.connect")
         return fmt::format("with a quorum of {} nodes", value);
-    if (key == "replicas")
+    if (key == checkers::change::kReplicas)
         return fmt::format("with the replicas of {} on the brokers {}", where, value);
-    if (key == "dead-letter topic") return "with a dead-letter topic";
+    if (key == checkers::change::kDeadLetters) return "with a dead-letter topic";
     if (key == "commitSync()") return "with commitSync() after processing";
     if (key == "group.instance.id") return "with a group.instance.id for each member";
     if (key.ends_with("()") || key == "ConsumerGroupMetadata" || value == where)
@@ -171,7 +171,7 @@ private:
             if (each.finding == Dependence::Finding::kMoved) moved.push_back(each.what);
             // A change that matters for another effect must not seem useless.
             if (each.finding != Dependence::Finding::kNotSmaller ||
-                (each.elsewhere && has_dependence))
+                (each.changes_other_effect && has_dependence))
                 continue;
             (size_in_words(each.after) == size_in_words(effect_.size) ? same : others)
                 .push_back(each.what);
@@ -233,7 +233,8 @@ std::string present_value_of(const std::vector<Advice>& changes) {
     const auto differs = [&](const Advice& each) {
         return each.key != first.key || each.present != first.present;
     };
-    const bool is_phrase = first.present.find(' ') != std::string::npos && first.key != "replicas";
+    const bool is_phrase =
+        first.present.find(' ') != std::string::npos && first.key != checkers::change::kReplicas;
     return is_phrase || std::ranges::any_of(changes, differs) ? "" : first.present;
 }
 

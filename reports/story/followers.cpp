@@ -42,10 +42,7 @@ public:
 
 private:
     sim::Instant healing_time() const {
-        for (const std::size_t each : events_.of({model::PhaseBegan::kName})) {
-            if (events_.text(each, &model::PhaseBegan::phase) == "healing") return log_[each].at;
-        }
-        return log_[log_.size() - 1].at;
+        return log_[events_.start_of_healing().value_or(log_.size() - 1)].at;
     }
 
     Events within(Events all, checkers::TimeSpan span) const {

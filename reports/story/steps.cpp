@@ -61,7 +61,6 @@ public:
 
 private:
     using Fault = StoryEvents::Fault;
-    static constexpr std::size_t kFewFaults = 8;  // Up to this number, all faults are steps.
     static constexpr std::size_t kUsualSteps = 10;
     static constexpr std::size_t kStepsEnough = 5;
     /// Steps that are closer than this (in nanoseconds) count as simultaneous.
@@ -228,10 +227,11 @@ private:
         const auto& rejections = run_.verdict.run_impact.rejections;
         if (!rejections.empty()) {
             // The sentence under the result gives the reason, and a step has only the fact.
-            const std::string& reason = rejections.front().reason;
-            if (const auto event = events_.log.find(rejections.front().first))
-                add(*event,
-                    {as_sentence(reason.substr(0, reason.find(", because "))), StepRank::kMajor});
+            // A verdict of format 1 does not have the fact apart from its reason.
+            const checkers::AccessRejection& first = rejections.front();
+            if (const auto event = events_.log.find(first.first))
+                add(*event, {as_sentence(first.what.empty() ? first.reason : first.what),
+                             StepRank::kMajor});
         }
         const auto failures = events_.of(
             {model::NodeFailed::kName, model::KraftFailed::kName, model::ControllerFailed::kName,
@@ -239,20 +239,15 @@ private:
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front()));
     }
 
-    bool is_after_faults(std::size_t event) const {
-        return std::ranges::any_of(events_.of({model::PhaseBegan::kName}), [&](std::size_t each) {
-            return each < event && events_.text(each, &model::PhaseBegan::phase) == "healing";
-        });
-    }
-
     /// Uses the remaining steps for the stops of nodes that no fault names, such as those in a
     /// rolling restart or after a full disk. A story about a violation shows only its witness.
     void add_other_stops() {
         if (!events_.witness.empty()) return;
+        const std::size_t healing = events_.start_of_healing().value_or(events_.log.size());
         const auto failures = events_.of({model::NodeFailed::kName});
         for (const std::size_t event : events_.of({sim::ProcessDied::kName})) {
             const std::string_view name = events_.log.process_of(event);
-            if (candidates_.size() >= kUsualSteps || is_after_faults(event)) return;
+            if (candidates_.size() >= kUsualSteps || event > healing) return;
             if (!is_node(model::role_of_process(name))) continue;
             if (has_only_unneeded_faults(name)) continue;
             const auto is_its_own = [&](std::size_t each) {

@@ -115,9 +115,10 @@ void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const H
     for (const checkers::CaveatInfo* each : caveats) {
         if (headline.about && each == headline.about->caveat) continue;
         const auto* about = sim::find_by(verdict.properties, each, &PropertyVerdict::caveat);
-        const std::string what = about ? as_sentence("in addition, " + about->summary)
-                                       : "Further violations have another cause.";
-        all.push_back(what + " " + caveat_sentence(*each));
+        all.push_back(about ? as_sentence("in addition, " + about->summary) + " " +
+                                  caveat_sentence(*each)
+                            : fmt::format("Some of the violations also meet a known cause ({}).",
+                                          caveat_label(*each)));
     }
     for (const checkers::LimitVerdict& each : verdict.limits) {
         if (each.is_exceeded() && &each != headline.limit)

@@ -11,11 +11,6 @@ namespace assize::reports {
 
 StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdict)
     : log(events), describer(events), headline(headline_of(verdict)) {
-    for (std::size_t i = 0; i < log.size(); ++i) {
-        const std::size_t kind = log[i].kind.value();
-        if (by_kind_.size() <= kind) by_kind_.resize(kind + 1);
-        by_kind_[kind].push_back(i);
-    }
     origin_ns = verdict.time_zero.since_origin().nanoseconds();
     find_faults();
     if (headline.about) {
@@ -28,12 +23,17 @@ StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdic
     partition = find_partition();
 }
 
+std::optional<std::size_t> StoryEvents::start_of_healing() const {
+    for (const std::size_t each : of({model::PhaseBegan::kName})) {
+        if (text(each, &model::PhaseBegan::phase) == "healing") return each;
+    }
+    return std::nullopt;
+}
+
 std::vector<std::size_t> StoryEvents::of(std::initializer_list<std::string_view> kinds) const {
     std::vector<std::size_t> events;
     for (const std::string_view kind : kinds) {
-        const auto name = log.name_of(kind);
-        if (!name || name->value() >= by_kind_.size()) continue;
-        const std::vector<std::size_t>& more = by_kind_[name->value()];
+        const auto more = log.of_kind(kind);
         std::vector<std::size_t> merged(events.size() + more.size());
         std::ranges::merge(events, more, merged.begin());
         events = std::move(merged);

@@ -33,6 +33,8 @@ public:
     std::vector<std::size_t> of(std::initializer_list<std::string_view> kinds) const;
     /// Returns the events of these kinds that are about the partition of the story.
     std::vector<std::size_t> of_partition(std::initializer_list<std::string_view> kinds) const;
+    /// Returns the event that ends the faults phase, unless the run was stopped before it.
+    std::optional<std::size_t> start_of_healing() const;
 
     /// Returns the time of an event in the trace, in nanoseconds.
     std::int64_t time(std::size_t event) const {
@@ -65,9 +67,6 @@ private:
     const checkers::ClientOutage* outage_with_failed_send(
         const checkers::RunImpact& run_impact) const;
     std::string find_partition() const;
-
-    /// The event indexes of each kind, indexed by the kind's EventLog::Name.
-    std::vector<std::vector<std::size_t>> by_kind_;
 };
 
 }  // namespace assize::reports

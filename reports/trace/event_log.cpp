@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "sim/unicode.h"
+
 namespace assize::reports {
 
 std::optional<std::size_t> EventLog::find(sim::EventId id) const {
@@ -37,6 +39,16 @@ std::span<const EventLog::Subject> EventLog::subjects_of(std::size_t index) cons
 
 std::span<const std::uint64_t> EventLog::causes_of(std::size_t index) const {
     return part(causes_, &Row::first_cause, index);
+}
+
+std::uint64_t EventLog::hash_of_kind(std::size_t index) const {
+    return hashes_of_kinds_[index];
+}
+
+std::span<const std::uint32_t> EventLog::of_kind(std::string_view kind) const {
+    const std::optional<Name> name = name_of(kind);
+    if (!name) return {};
+    return sim::value_or_empty(kinds_, *name).events;
 }
 
 std::string_view EventLog::process_of(std::size_t index) const {
@@ -106,26 +118,18 @@ std::string EventLog::to_text(const Value& value) const {
 // --- Adding events.
 
 EventLog::Name EventLog::intern(std::string_view text) {
-    // Check the cache first, because most strings are frequently repeated kind and field names.
-    std::uint32_t& recent = recent_[recent_slot(text)];
-    if (recent < texts_.size() && *texts_[recent] == text) return Name(recent);
-    auto found = names_.lower_bound(text);
-    if (found == names_.end() || found->first != text) {
-        const auto id = static_cast<std::uint32_t>(texts_.size());
-        found = names_.emplace_hint(found, text, id);
-        texts_.push_back(&found->first);
-    }
-    recent = found->second;
-    return Name(recent);
-}
-
-std::size_t EventLog::recent_slot(std::string_view text) {
-    std::size_t hash = text.size();
-    for (const char c : text) hash = hash * 31 + static_cast<unsigned char>(c);
-    return hash % kRecent;
+    if (const auto known = name_of(text)) return *known;
+    if (!sim::is_utf8(text)) return intern(sim::replace_invalid_utf8(text, U'\uFFFD'));
+    const auto id = static_cast<std::uint32_t>(texts_.size());
+    texts_.emplace_back(names_.emplace(text, id).first->first);
+    return Name(id);
 }
 
 void EventLog::add(const Event& event) {
+    const auto [kind, is_new] = kinds_.try_emplace(event.kind);
+    if (is_new) kind->second.hash = sim::event_detail::hash_of_name(text(event.kind));
+    kind->second.events.push_back(static_cast<std::uint32_t>(rows_.size()));
+    hashes_of_kinds_.push_back(kind->second.hash);
     rows_.push_back({.event = event,
                      .first_field = static_cast<std::uint32_t>(fields_.size()),
                      .first_subject = static_cast<std::uint32_t>(subjects_.size()),
@@ -191,7 +195,8 @@ private:
 
 }  // namespace
 
-EventRecorder::EventRecorder(sim::Trace& trace, EventLog& log) : trace_(trace), log_(log) {
+EventRecorder::EventRecorder(sim::Trace& trace, EventLog& log, std::uint64_t max_events)
+    : trace_(trace), log_(log), max_events_(max_events) {
     trace_.subscribe(*this);
 }
 
@@ -200,7 +205,8 @@ EventRecorder::~EventRecorder() {
 }
 
 void EventRecorder::on_event(const sim::Event& event) {
-    add_event(log_, event, trace_);
+    if (event.id.value() <= max_events_) return add_event(log_, event, trace_);
+    if (!log_.empty()) log_ = EventLog();
 }
 
 void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace) {

@@ -3,7 +3,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -13,6 +12,7 @@
 #include <vector>
 
 #include "reports/trace/run_outline.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -101,13 +101,16 @@ public:
     std::span<const Subject> subjects_of(std::size_t index) const;
     std::span<const std::uint64_t> causes_of(std::size_t index) const;
 
-    std::string_view text(Name name) const { return *texts_[name.value()]; }
+    std::string_view text(Name name) const { return texts_[name.value()]; }
     std::string_view kind_of(std::size_t index) const { return text(rows_[index].event.kind); }
     /// Returns true if the event is of one of these kinds.
     template <class... Events>
     bool is(std::size_t index) const {
-        return ((kind_of(index) == Events::kName) || ...);
+        const std::uint64_t hash = hash_of_kind(index);
+        return ((hash == kHashOf<Events>) || ...);
     }
+    /// Returns the indexes of all events of a kind, in ascending order.
+    std::span<const std::uint32_t> of_kind(std::string_view kind) const;
     /// Returns the name of the process that emitted the event, or an empty string.
     std::string_view process_of(std::size_t index) const;
     /// Returns the Name of an interned string, or std::nullopt if no event uses the string.
@@ -129,6 +132,7 @@ public:
 
     // These functions build the log. Add an event first, and then its fields, subjects and causes.
 
+    /// Replaces invalid UTF-8, as the trace file does.
     Name intern(std::string_view text);
     void add(const Event& event);
     void add_field(Name name, Value value) { fields_.push_back({name, value}); }
@@ -141,6 +145,14 @@ public:
     void set_origin(Origin origin) { origin_ = std::move(origin); }
 
 private:
+    template <class F>
+    static constexpr std::uint64_t kHashOf = sim::event_detail::hash_of_name(F::kName);
+    std::uint64_t hash_of_kind(std::size_t index) const;
+
+    struct Kind {
+        std::uint64_t hash = 0;  // See sim::EventKind::name_hash.
+        std::vector<std::uint32_t> events = {};
+    };
     struct Row {
         Event event;
         /// The indexes of the event's first field, first subject and first cause in the log's
@@ -162,14 +174,11 @@ private:
     std::vector<std::uint64_t> causes_;
     /// All lists of numbers. Each list is preceded by its length.
     std::vector<std::int64_t> numbers_;
-    /// The interned strings. A std::map keeps its keys at stable addresses, which `texts_` needs.
-    std::map<std::string, std::uint32_t, std::less<>> names_;
-    std::vector<const std::string*> texts_;  // Pointers to the keys of `names_`, indexed by Name.
-
-    static constexpr std::size_t kRecent = 4096;
-    static std::size_t recent_slot(std::string_view text);
-    /// A cache of recently interned Names, indexed by recent_slot().
-    std::vector<std::uint32_t> recent_ = std::vector<std::uint32_t>(kRecent, 0);
+    /// The interned strings. A map keeps its keys at stable addresses, which `texts_` needs.
+    sim::CachedMap<std::string, std::uint32_t> names_;
+    std::vector<std::string_view> texts_;  // The keys of `names_`, indexed by Name.
+    sim::CachedMap<Name, Kind> kinds_;
+    std::vector<std::uint64_t> hashes_of_kinds_;  // By the index of the event.
 };
 
 /// Adds an event of a running simulation to a log.
@@ -178,15 +187,18 @@ void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace);
 /// Records the events of a run into a log.
 class EventRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
-    /// Subscribes to the trace. Requires: the trace and the log outlive this object.
-    EventRecorder(sim::Trace& trace, EventLog& log);
+    /// Subscribes to the trace. After more than `max_events` events, the log is empty and stays so.
+    /// Requires: the trace and the log outlive this object.
+    EventRecorder(sim::Trace& trace, EventLog& log, std::uint64_t max_events = UINT64_MAX);
     ~EventRecorder() override;
 
     void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event& run) override { return run.id.value() > max_events_; }
 
 private:
     sim::Trace& trace_;
     EventLog& log_;
+    const std::uint64_t max_events_;
 };
 
 }  // namespace assize::reports

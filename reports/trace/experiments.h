@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -9,6 +10,10 @@
 #include "sim/sentence.h"
 
 namespace assize::reports {
+
+/// Up to this number, each fault is a step of the story, and is removed in an experiment. Beyond
+/// it, only the needed faults are.
+inline constexpr std::size_t kFewFaults = 8;
 
 enum class DependenceFinding : std::uint8_t {
     kNotSmaller,
@@ -29,8 +34,8 @@ struct Dependence {
     std::int64_t after = 0;             // In the unit of Effect::size.
     Finding finding = Finding::kNotSmaller;
     /// True if that run has an equally large effect of this kind with another subject or time.
-    /// With kNotSmaller, true if the change matters for another effect.
     bool elsewhere = false;
+    bool changes_other_effect = false;  // Set only with kNotSmaller.
     /// The size of the largest effect of this kind in that run, if it is known.
     std::int64_t largest = 0;
     /// Set if the change removes the setting with which Kafka allows the effect, but the effect

@@ -46,8 +46,7 @@ Describer::Describer(const EventLog& log)
 }
 
 void Describer::learn_names() {
-    for (std::size_t i = 0; i < log_.size(); ++i) {
-        if (!log_.is<sim::ProcessStarted>(i)) continue;
+    for (const std::size_t i : log_.of_kind(sim::ProcessStarted::kName)) {
         const std::string_view process = log_.process_of(i);
         if (const auto host = log_.number(i, &sim::ProcessStarted::host))
             hosts_.emplace(*host, process);

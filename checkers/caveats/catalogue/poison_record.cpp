@@ -2,6 +2,7 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/advice.h"
 #include "checkers/core/field.h"
 
 namespace assize::checkers {
@@ -64,7 +65,7 @@ extern const Caveat kPoisonRecord{
              .reference = "KafkaConsumer, \"Manual Offset Control\"; KIP-334; max.message.bytes",
              .versions = "all",
              .workaround = "send such a record to a dead-letter topic",
-             .setting = {"dead-letter topic", "used"},
+             .setting = {change::kDeadLetters, "used"},
              .scenario = "poison_crash_loop"},
     .explains = kStuckGroup | Anomalies{Anomaly::kSkippedProcessing},
     .observe = observe_poison_record,

@@ -16,8 +16,8 @@ namespace {
 void add_if_new(std::vector<Advice>& all, Advice change) {
     const auto is_same = [&](const Advice& each) {
         return each.where == change.where && each.key == change.key &&
-               (change.key == "replicas" ? each.present == change.present
-                                         : is_raised(each) == is_raised(change));
+               (change.key == change::kReplicas ? each.present == change.present
+                                                : is_raised(each) == is_raised(change));
     };
     if (change.present != change.proposed && std::ranges::none_of(all, is_same))
         all.push_back(std::move(change));
@@ -53,7 +53,7 @@ void add_change_for(const Obstacle& obstacle, Candidates& found) {
     const std::int64_t limit = obstacle.limit;
     if (limit == 0) return;
     if (obstacle.kind == kPoisonRecord) {
-        found.advise({"", name, "dead-letter topic", "not used", "used"});
+        found.advise({"", name, std::string(change::kDeadLetters), "not used", "used"});
     } else if (obstacle.span.length() <= sim::Duration::seconds(3) ||
                !found.takes_part(obstacle.span)) {
         return;

@@ -110,7 +110,8 @@ void add_choice(const Choice& choice, Candidates& found) {
         if (present.empty() || !differs(choice, present)) return;
         const bool is_for_loss = choice.against == prevents::kLoss;
         found.advise({is_for_loss ? std::string(to_string(Property::kAckedSurvives)) : "", where,
-                      key, present == "9223372036854775807" ? "unlimited" : present,
+                      key,
+                      present == "9223372036854775807" ? std::string(kUnlimitedValue) : present,
                       choice.value.empty() ? where : std::string(choice.value)});
     };
     if (choice.against == choice_table::kIfNamed) {
@@ -198,7 +199,8 @@ void add_choices(Candidates& candidates) {
     const TopicSetup* offsets = setup.topic("__consumer_offsets");
     if (candidates.has(kDuplicates | kSkips) && offsets && offsets->flush_messages != 1 &&
         !candidates.verdict.groups.empty() && has_had_power_loss(candidates))
-        candidates.advise({"", "brokers", "log.flush.interval.messages", "unlimited", "1"});
+        candidates.advise(
+            {"", "brokers", "log.flush.interval.messages", std::string(kUnlimitedValue), "1"});
 }
 
 }  // namespace assize::checkers

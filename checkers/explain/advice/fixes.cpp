@@ -178,7 +178,7 @@ constexpr FixRule kRows[] = {
     {"commitSync()", kOther, "after a crash, records since the last commit are processed again"},
     {"ConsumerGroupMetadata", kOther,
      "a worker that lost its partition has to abort its transaction"},
-    {"dead-letter topic", kOther, "someone must watch that topic"},
+    {change::kDeadLetters, kOther, "someone must watch that topic"},
     {"group.remote.assignor", kOther, "the brokers spread partitions evenly over the members"},
     {"max.poll.records", kMore, "the application calls poll() and commits more often"},
     {"group.id", kOther, "the consumer depends on a coordinator, and must commit its offsets"},
@@ -207,7 +207,7 @@ constexpr FixRule kRows[] = {
     {"segment.ms", kOther, ""},
     {"message.timestamp.type", kOther,
      "records get the leader's timestamp instead of the producer's"},
-    {"replicas", kOther,
+    {change::kReplicas, kOther,
      "the partitions have to be reassigned beforehand, and replicas in other racks cause traffic "
      "between the racks"},
     {"retention.bytes", kOther, "the topic needs more disk space, and -1 sets no limit on it"},

@@ -122,9 +122,15 @@ void add_moves(Candidates& found) {
     for (const std::string& partition : found.run.partitions()) {
         const auto* state = found.run.losses().in_force(partition);
         if (!state || !sim::contains(topics, found.setup.topic(topic_of(partition)))) continue;
-        found.advise({"", fmt::format("topic {}", topic_of(partition)), "replicas",
-                      fmt::format("[{}]", fmt::join(state->replicas, ", ")),
-                      fmt::format("[{}]", fmt::join(better_place(state->replicas, found), ", "))});
+        const LossOracle::Brokers& present = state->replicas;
+        const LossOracle::Brokers better = better_place(present, found);
+        found.advise(
+            {.property = "",
+             .where = fmt::format("topic {}", topic_of(partition)),
+             .key = std::string(change::kReplicas),
+             .present = fmt::format("[{}]", fmt::join(present, ", ")),
+             .proposed = fmt::format("[{}]", fmt::join(better, ", ")),
+             .replicas = {{present.begin(), present.end()}, {better.begin(), better.end()}}});
     }
 }
 

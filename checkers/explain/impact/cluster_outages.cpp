@@ -136,8 +136,14 @@ private:
         outage.setting = partition.name.starts_with("__transaction_state")
                              ? "transaction.state.log.min.isr"
                              : "min.insync.replicas";
+        // Kafka limits the minimum to the number of replicas, so the setting may be higher.
+        const TopicSetup* topic = setup_.topic(topic_of(partition.name));
+        const bool is_limited = topic && topic->min_insync_replicas > state.min_isr &&
+                                state.min_isr == std::ssize(state.replicas);
         outage.what =
-            fmt::format("had fewer in-sync replicas than {}={}", outage.setting, state.min_isr);
+            is_limited ? fmt::format("did not have all {} of its replicas in sync", state.min_isr)
+                       : fmt::format("had fewer in-sync replicas than {}={}", outage.setting,
+                                     state.min_isr);
         for (const std::int32_t broker : state.replicas) {
             const std::string name = setup_.node_name(broker);
             if (sim::contains(state.isr, broker) || sim::contains(outage.processes, name)) continue;

@@ -36,7 +36,9 @@ std::vector<KeyChange> changes_in(const std::vector<Advice>& advice, const Scena
                    each.key != checkers::change::kRestart;
         });
         KeyChange& change = same ? *same : changes.emplace_back();
-        if (sim::find_by(change, each.where, &Advice::where) && each.key != "replicas") continue;
+        if (sim::find_by(change, each.where, &Advice::where) &&
+            each.key != checkers::change::kReplicas)
+            continue;
         change.push_back(each);
         // The arguments also change the other clients of the same table, so name them too.
         const std::vector<std::string> clients = format::names_of_clients(scenario);

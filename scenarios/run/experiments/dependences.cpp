@@ -17,8 +17,6 @@ namespace {
 using checkers::Advice;
 using Finding = reports::Dependence::Finding;
 
-/// Beyond this number of faults, only the needed ones are removed one by one.
-constexpr std::size_t kFewFaults = 8;
 /// The largest number of changes that come from the scenario's own values.
 constexpr std::size_t kMaxOwnChanges = 16;
 
@@ -37,12 +35,12 @@ std::string place_of(const KeyChange& change, const std::vector<KeyChange>& all)
 }
 
 /// Returns words such as " on 3 brokers" if more replicas have also required more brokers.
-std::string growth_in(const KeyChange& change, const SetArguments& set) {
-    constexpr std::string_view kBrokers = "cluster.brokers=";
-    const std::string* more =
-        sim::find_where(set, [&](const std::string& each) { return each.starts_with(kBrokers); });
-    return more && change[0].key.ends_with("replication.factor")
-               ? fmt::format(" on {} brokers", more->substr(kBrokers.size()))
+std::string growth_in(const KeyChange& change, const Plan& before, const Plan& after) {
+    const auto brokers_of = [](const Plan& plan) {
+        return std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
+    };
+    return change[0].key.ends_with("replication.factor") && brokers_of(after) > brokers_of(before)
+               ? fmt::format(" on {} brokers", brokers_of(after))
                : "";
 }
 
@@ -54,13 +52,13 @@ public:
 
     MeasuredCauses measure() {
         const std::vector<std::int64_t> faults = sim::keys_of(verdict_.fault_names);
-        if (faults.size() <= kFewFaults) remove_each(faults);
+        if (faults.size() <= reports::kFewFaults) remove_each(faults);
         std::vector<KeyChange> advisable = changes_in(verdict_.advice, source_.scenario);
-        if (faults.size() > kFewFaults) find_needed_faults();
+        if (faults.size() > reports::kFewFaults) find_needed_faults();
         change_each(advisable);
         change_each(changes_in(verdict_.probes, source_.scenario));
-        if (faults.size() <= kFewFaults && !faults.empty()) find_needed_faults();
-        if (faults.size() > kFewFaults && needed_) remove_each(*needed_);
+        if (faults.size() <= reports::kFewFaults && !faults.empty()) find_needed_faults();
+        if (faults.size() > reports::kFewFaults && needed_) remove_each(*needed_);
         confirm();
         weaken_faults(faults);
         // A setting can save records from a reader's lag, but does not say where the lag comes
@@ -165,11 +163,11 @@ private:
             if (experiment_with(each)) continue;
             Variation made = variation_of(each, plan_, source_);
             if (!made.plan) continue;
-            all.push_back(
-                {{reports::condition_of(each) + place_of(each, changes) + growth_in(each, made.set),
-                  reports::present_value_of(each), std::move(made.set)},
-                 std::move(*made.plan),
-                 each});
+            all.push_back({{reports::condition_of(each) + place_of(each, changes) +
+                                growth_in(each, plan_, *made.plan),
+                            reports::present_value_of(each), std::move(made.set)},
+                           std::move(*made.plan),
+                           each});
         }
         run(std::move(all));
     }
@@ -261,7 +259,7 @@ private:
                 if (result.elsewhere && !all[i].change.empty()) result.finding = Finding::kMoved;
             } else if (!all[i].change.empty()) {
                 result.other_reason = rerun.other_reason;
-                result.elsewhere = changes_other_effect(rerun);
+                result.changes_other_effect = changes_other_effect(rerun);
             }
             done_.push_back(std::move(all[i]));
         }

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <set>
-#include <sstream>
 
 #include "model/config/key_definitions.h"
 #include "model/metadata/features.h"
@@ -27,7 +26,7 @@ public:
         if (advice_.key == checkers::change::kRestart)
             return {fmt::format(R"({}{{at="{}",shut_down="{}",for="1s"}})", kNewFault,
                                 advice_.proposed, advice_.where)};
-        if (advice_.key == "dead-letter topic") return add_dead_letter_topic();
+        if (advice_.key == checkers::change::kDeadLetters) return add_dead_letter_topic();
         if (advice_.key.ends_with("_byte_rate")) return raise_quota();
         change_cluster();
         for (std::size_t i = 0; i < scenario_.topics.size(); ++i)
@@ -190,9 +189,8 @@ private:
 
     /// Returns the proposed replicas in an order in which those that remain keep their places.
     std::vector<std::int32_t> moved(std::vector<std::int32_t> replicas) const {
-        std::set<std::int32_t> added;
-        std::istringstream list(advice_.proposed);
-        for (std::int32_t broker = 0; list.ignore() >> broker;) added.insert(broker);
+        const std::vector<std::int32_t>& proposed = advice_.replicas.second;
+        std::set<std::int32_t> added(proposed.begin(), proposed.end());
         for (std::int32_t& each : replicas) {
             if (added.erase(each) == 0) each = -1;
         }
@@ -208,14 +206,14 @@ private:
         if (advice_.key == "replication.factor") {
             set(table, "replication_factor", advice_.proposed);
             brokers = grow(Roles::kBroker);
-        } else if (advice_.key != "replicas") {
+        } else if (advice_.key != checkers::change::kReplicas) {
             return change_config(table, topic);
         }
         for (std::size_t i = 0; i < topic.assignment.size(); ++i) {
             std::vector<std::int32_t> replicas = topic.assignment[i];
             const std::string key = fmt::format("assignment.{}", i);
             const std::set<std::int32_t> present(replicas.begin(), replicas.end());
-            if (advice_.present == fmt::format("[{}]", fmt::join(present, ", ")))
+            if (std::ranges::equal(advice_.replicas.first, present))
                 set(table, key, fmt::format("[{}]", fmt::join(moved(replicas), ",")));
             for (const std::int32_t broker : brokers) {
                 if (std::ssize(replicas) < number() && !present.contains(broker))

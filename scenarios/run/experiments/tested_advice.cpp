@@ -165,6 +165,7 @@ private:
                                          : nullptr;
                 const bool is_next_limit =
                     is_raised(each) && std::ranges::none_of(changes_, has_key);
+                if (each.key == checkers::change::kReplicas) continue;
                 if (is_raised(each) != is_raised(made[0]) || (!same && !is_next_limit)) continue;
                 if (!is_raised(each) && !reduced_problem(problems_, before_, single.run.effects))
                     continue;

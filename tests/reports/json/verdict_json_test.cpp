@@ -74,7 +74,7 @@ TEST(VerdictJson, holds_the_account_of_the_run_and_the_advice) {
     run_impact.deleted_unread = {{"retention.ms", 4}};
     run_impact.failed = {{"REQUEST_TIMED_OUT", 3, 1}};
     run_impact.rejections = {
-        {"User:a", "Read", "Topic:t", "no ACL", "add one", 2, sim::EventId(7)}};
+        {"User:a", "Read", "Topic:t", "denied", "no ACL", "add one", 2, sim::EventId(7)}};
     run_impact.outages = {{.partition = "orders-0",
                            .longest_without_leader = 9600_ms,
                            .leaderless_since = sim::Instant::origin() + 7123456_us,

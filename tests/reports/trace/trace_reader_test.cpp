@@ -113,6 +113,28 @@ constexpr std::string_view kLine =
     R"({"id":1,"t":0,"kind":"host_booted","changed":true,"fact":{"host":3}})"
     "\n";
 
+TEST_F(TraceReader, invalid_text_is_recorded_as_it_is_read) {
+    sim::Trace trace;
+    EventLog recorded;
+    const EventRecorder recorder(trace, recorded);
+    auto file = sim::TraceFile::create(path_, trace);
+    for (const char* text : {"a\xff", "\xe2\x82 cut", "\xed\xa0\x80", "\xc0\xaf", "\xe2\x82\xac"}) {
+        trace.emit(Instant::origin(), std::nullopt, AllTypes{1, 1, text, true, 1, {}}, {});
+    }
+    ASSERT_TRUE((*file)->finish());
+    expect_same(read_trace(path_).value(), recorded);
+}
+
+TEST(EventRecorder, keeps_no_part_of_a_run_that_has_too_many_events) {
+    sim::Trace trace;
+    EventLog log;
+    const EventRecorder recorder(trace, log, 2);
+    for (const std::size_t size : {1, 2, 0, 0}) {
+        trace.emit(Instant::origin(), std::nullopt, AllTypes{1, 1, "", true, 1, {}}, {});
+        EXPECT_EQ(log.size(), size);
+    }
+}
+
 RC_GTEST_FIXTURE_PROP(TraceReader, what_is_read_is_what_was_recorded, ()) {
     sim::Trace trace;
     EventLog recorded;

@@ -463,7 +463,10 @@ class Waits(Sessions):
         self.assertEqual(logged["line"], "ERROR password=***")
 
     def test_the_loss_of_an_application_gets_no_advice_for_an_outage(self):
-        crash = '[[fault]]\nat = "0s"\ncrash = "leader(orders-0)"\nfor = "20s"\n'
+        # The election comes so late that the outage is more than an ordinary failover.
+        crash = ('[cluster.config]\n"broker.session.timeout.ms" = 18000\n'
+                 '[[fault]]\nat = "0s"\ncrash = "leader(orders-0)"\nfor = "30s"\n')
+        self.assertTrue(self.consume(0, PIPELINE + crash, self.FORWARD)["advice"])
         handler = 'handle = lambda value: value == b"15" or send("invoices", value)'
         self.assertFalse(self.consume(1, PIPELINE + crash, handler)["advice"])
 

@@ -141,6 +141,7 @@ class Operations(unittest.TestCase):
                                      exit_code=1)
                 self.assertRegex(report, "^SKIPPED.*[Tt]he application (could not|moved past)")
                 self.assertEqual(report.count("to a dead-letter topic"), 1, report)
+                self.assertEqual(report.count("Cost:"), 1, report)  # No setting would help.
 
     def test_wrong_input_is_rejected_with_what_was_expected(self):
         for name, setting, message in [

@@ -83,7 +83,8 @@ CASES = {
     "group.instance.id": (
         MEMBER_RESTARTS, [], "dead_member", "consumer-1 was down", 42, 1.1),
     "session.timeout.ms": (
-        MEMBER_DIES, TWO_MEMBERS, "dead_member", "consumer-1 was down", 42, 18),
+        MEMBER_DIES, TWO_MEMBERS, "dead_member", "consumer-1 was down", 42,
+        15 + 3),  # A third of the timeout, and the next heartbeat of the other member.
     "group.consumer.session.timeout.ms": (
         MEMBER_DIES, TWO_MEMBERS + NEW_PROTOCOL, "dead_member",
         "consumer-1 was down", 40, 20),
@@ -93,10 +94,10 @@ CASES = {
          "producer.0.partition=0",
          "producer.0.records=150", "producer.0.rate=100", "consumer.0.processing=200ms",
          'consumer.0.joins=["0s", "0s", "10s"]'],
-        "rebalance", "", 15, 0),
+        "rebalance", "was in a rebalance", 15, 0),
     "transaction.timeout.ms": (
         TRANSACTIONS + faults(85, crash("producer-1", 80)), [], "open_transaction",
-        "producer-1 was down", 60, 31),
+        "producer-1 was down", 60, 20 + 11),  # A third, and the next check for timeouts.
 }
 
 
@@ -130,7 +131,7 @@ class Outages(unittest.TestCase):
                 page, verdict = run(scenario, settings, reruns=False)
                 outage = longest(verdict, kind)
                 self.assertIsNotNone(outage, page)
-                self.assertIn(cause, outage["cause"])
+                self.assertIn(cause, outage["cause"] or outage["what"])
                 self.assertIn(cause, page)
                 self.assertGreaterEqual(seconds(outage["longest_ms"]), before, page)
                 advice = [each for each in verdict["advice"] if each["key"] == key]

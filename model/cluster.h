@@ -18,6 +18,7 @@
 #include "model/security/certificate.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
+#include "sim/cached_map.h"
 #include "sim/clock.h"
 #include "sim/disk/profile.h"
 #include "sim/network/address.h"
@@ -243,7 +244,7 @@ private:
     void begin(Node& node);
     bool knows_controller(const broker::NodeView& broker) const;
 
-    std::map<std::string, Node, std::less<>> nodes_;
+    sim::CachedMap<std::string, Node> nodes_;
     std::map<BrokerId, std::string> names_;
     std::vector<sim::Address> zookeeper_addresses_;
     std::shared_ptr<rpc::Interceptors> interceptors_ = std::make_shared<rpc::Interceptors>();

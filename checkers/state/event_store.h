@@ -16,6 +16,7 @@
 
 #include "checkers/state/event_bytes.h"
 #include "checkers/state/saved_events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -218,8 +219,8 @@ private:
 
     const sim::Trace* trace_ = nullptr;  // Exactly one of these two is set.
     const SavedEvents* saved_ = nullptr;
-    std::map<std::uint64_t, std::string> rows_;  // By EventKind::name_hash.
-    std::map<std::uint64_t, Range> ranges_;
+    sim::CachedMap<std::uint64_t, std::string> rows_;  // By EventKind::name_hash.
+    sim::CachedMap<std::uint64_t, Range> ranges_;
     std::string payload_;  // A buffer for write_row().
     /// A std::vector<Past<F>> for each kind that a query has used since the last event.
     mutable std::map<std::uint64_t, std::shared_ptr<void>> unpacked_;

@@ -32,11 +32,14 @@ constexpr RareKind rare_kind() {
 }
 
 template <class... OfModel, class... OfSim>
-std::map<std::uint64_t, RareKind> rare_kinds(sim::EventList<OfModel...>, sim::EventList<OfSim...>) {
+sim::CachedMap<std::uint64_t, RareKind> rare_kinds(sim::EventList<OfModel...>,
+                                                   sim::EventList<OfSim...>) {
     static constexpr std::array kKinds = {
         std::pair(sim::kEventKind<OfModel>.name_hash, rare_kind<OfModel>())...,
         std::pair(sim::kEventKind<OfSim>.name_hash, rare_kind<OfSim>())...};
-    return {kKinds.begin(), kKinds.end()};
+    sim::CachedMap<std::uint64_t, RareKind> all;
+    all.insert(kKinds.begin(), kKinds.end());
+    return all;
 }
 
 /// Returns null if events of this kind are frequent.

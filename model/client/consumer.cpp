@@ -52,8 +52,8 @@ Consumer::~Consumer() = default;
 void Consumer::assign(const std::vector<TopicPartition>& partitions) {
     INVARIANT(!group_ || !group_->is_subscribed(), "a consumer subscribes, or is given partitions");
     auto& assigned = assignment_.partitions;
-    std::erase_if(assigned,
-                  [&](const auto& entry) { return !sim::contains(partitions, entry.first); });
+    const std::set<TopicPartition> kept(partitions.begin(), partitions.end());
+    assigned.erase_if([&](const auto& entry) { return !kept.contains(entry.first); });
     for (const TopicPartition& partition : partitions) {
         if (assigned.contains(partition)) continue;
         TopicPartitionState& state = assignment_.add(partition, metadata_);
@@ -147,8 +147,8 @@ sim::Result<std::vector<PartitionRecords>, ConsumerError> Consumer::poll(sim::Fi
 }
 
 // Without a group, only auto.offset.reset can set a missing position.
-sim::Result<void, ConsumerError> Consumer::check_positions() const {
-    if (group_) return {};
+sim::Result<void, ConsumerError> Consumer::check_positions() {
+    if (group_ || !assignment_.is_initializing()) return {};
     for (const auto& [partition, state] : assignment_.partitions) {
         if (state->state() != FetchState::kInitializing) continue;
         return sim::Failure(

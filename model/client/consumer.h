@@ -130,7 +130,7 @@ private:
         PositionKeeper positions;
     };
 
-    sim::Result<void, ConsumerError> check_positions() const;
+    sim::Result<void, ConsumerError> check_positions();
     TopicPartitionState& assigned(const TopicPartition& partition);
     sim::Result<std::vector<PartitionRecords>, ConsumerError> collect(sim::Fiber& fiber);
     bool has_fetched_data() const;

@@ -9,6 +9,7 @@
 #include "model/delay.h"
 #include "model/events/controller.h"
 #include "model/limit_reached.h"
+#include "model/metadata/replay.h"
 #include "model/planted_bug_list.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
@@ -245,13 +246,16 @@ void QuorumController::emit_decisions(const Operation& operation,
         .reason = operation.reason.empty() ? operation.name : operation.reason,
         .broker_metadata_offset = operation.broker_metadata_offset};
     Offset offset = next_offset();
+    // This image follows one record behind. A copy for each record would make the next change copy
+    // the list of all topics or partitions.
+    metadata::MetadataImage before = delta.image();
     for (const MetadataRecord& record : records) {
-        const metadata::MetadataImage before = delta.image();
         const auto applied = delta.apply(record);
         INVARIANT(applied.has_value(), "what the controller decides fits to its image");
         emit_decision(incarnation_, decider, offset, {.image = before, .config = options_.config},
                       {.image = delta.image(), .config = options_.config}, record);
         delta.advance_to({.epoch = *active_epoch_, .offset = offset});
+        if (&record != &records.back()) static_cast<void>(metadata::replay(before, record));
         offset = next(offset);
     }
 }

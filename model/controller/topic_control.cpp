@@ -25,6 +25,7 @@ Decision<void> check_is_new(const MetadataImage& image, std::string_view name) {
         return reject(ErrorCode::kTopicAlreadyExists,
                       fmt::format("Topic '{}' already exists.", name));
     }
+    if (name.find_first_of("._") == name.npos) return {};  // Only these characters collide.
     const auto& known = image.topics.ids_by_name();
     const auto old = std::find_if(known.begin(), known.end(), [&](const auto& topic) {
         return metadata::names_collide(topic.first, name);

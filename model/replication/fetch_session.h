@@ -12,6 +12,7 @@
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/fetch.h"
+#include "sim/cached_map.h"
 #include "sim/random.h"
 #include "sim/result.h"
 #include "sim/time.h"
@@ -91,9 +92,10 @@ public:
     std::int32_t epoch() const { return epoch_; }
 
 private:
-    std::int32_t id_ = 0;         // 0: none yet.
-    std::int32_t epoch_ = 0;      // Of the next request. 0: begins a session and closes `id_`.
-    std::map<Key, Asked> known_;  // The partitions in the session once the last request arrives.
+    std::int32_t id_ = 0;     // 0: none yet.
+    std::int32_t epoch_ = 0;  // Of the next request. 0: begins a session and closes `id_`.
+    sim::CachedMap<Key, Asked>
+        known_;  // The partitions in the session once the last request arrives.
 };
 
 }  // namespace assize::model::replication

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -15,6 +14,7 @@
 #include "model/rpc/client.h"
 #include "model/types.h"
 #include "model/wire/messages/fetch.h"
+#include "sim/cached_map.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 #include "sim/process.h"
@@ -102,7 +102,7 @@ private:
     rpc::Client client_;
     FollowerSession session_;
     std::set<Key> changed_;  // The next request is the same as the last for all other partitions.
-    std::map<Key, Following> following_;
+    sim::CachedMap<Key, Following> following_;
     sim::Condition given_;
 };
 

@@ -24,6 +24,7 @@
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "model/wire/error_code.h"
+#include "sim/cached_map.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 #include "sim/process.h"
@@ -179,7 +180,7 @@ public:
 private:
     struct Topic {
         std::string name;
-        std::map<std::int32_t, std::shared_ptr<Partition>> partitions = {};
+        sim::CachedMap<std::int32_t, std::shared_ptr<Partition>> partitions = {};
     };
     /// The leader, the index of the fetcher, and the IP address that the leader advertises, if any.
     using FetcherKey = std::tuple<BrokerId, std::int32_t, sim::Lease>;
@@ -236,7 +237,7 @@ private:
     metadata::MetadataImage image_;
     std::uint64_t last_turn_ = 0;  // See PartitionContext.
     std::map<Uuid, Topic> topics_;
-    std::map<std::string, Uuid, std::less<>> ids_by_name_;
+    sim::CachedMap<std::string, Uuid> ids_by_name_;
     std::map<FetcherKey, std::unique_ptr<ReplicaFetcher>> fetchers_;
 };
 

@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
-#include <map>
 #include <utility>
 
 #include "reports/outline/plot_lines.h"
 #include "reports/trace/run_outline.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -54,7 +54,7 @@ private:
     RunOutline& outline_;
     PlotLines plots_;
     std::function<void(const sim::Event&)> listener_;
-    std::map<std::uint64_t, KeyKind> kinds_;  // Keyed by the hash of the kind's name.
+    sim::CachedMap<std::uint64_t, KeyKind> kinds_;  // Keyed by the hash of the kind's name.
 };
 
 }  // namespace assize::reports

@@ -11,6 +11,7 @@
 
 #include "model/events.h"
 #include "reports/trace/run_outline.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -104,7 +105,7 @@ private:
     Line* latency_[3] = {};        // Indexed by SendOutcome.
     std::vector<Client> clients_;  // Indexed by ProcessId.
     std::vector<Partition> partitions_;
-    std::map<std::string, std::size_t, std::less<>> places_;
+    sim::CachedMap<std::string, std::size_t> places_;
     std::map<std::string, Reader, std::less<>> consumers_;
     std::map<std::string, Reader, std::less<>> groups_;
 };

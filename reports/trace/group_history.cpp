@@ -132,11 +132,16 @@ void GroupHistory::on_partition(std::size_t index, bool assigned) {
         log_.text(index, &model::PartitionAssigned::partition).value_or(""));
     const auto open = open_holdings_.find(process);
     std::vector<std::string> partitions;
-    if (open != open_holdings_.end()) partitions = holdings_[open->second].partitions;
-    std::erase(partitions, partition);
-    if (assigned) {
-        partitions.insert(std::ranges::upper_bound(partitions, partition, comes_before), partition);
+    if (open != open_holdings_.end()) {
+        // hold() replaces a holding of this instant, so its partitions need no copy.
+        Holding& last = holdings_[open->second];
+        partitions = log_[last.from].at == log_[index].at ? std::exchange(last.partitions, {})
+                                                          : auto(last.partitions);
     }
+    const auto place = std::ranges::lower_bound(partitions, partition, comes_before);
+    const bool is_held = place != partitions.end() && *place == partition;
+    if (assigned && !is_held) partitions.insert(place, partition);
+    if (!assigned && is_held) partitions.erase(place);
     hold(process, index, std::move(partitions));
 }
 

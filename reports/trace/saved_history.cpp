@@ -6,10 +6,8 @@ namespace assize::reports {
 
 std::vector<checkers::Stamp> SavedHistory::of_kind(std::string_view kind) const {
     std::vector<checkers::Stamp> stamps;
-    const auto wanted = log_.name_of(kind);
-    for (std::size_t i = 0; wanted && i < log_.size(); ++i) {
+    for (const std::size_t i : log_.of_kind(kind)) {
         const EventLog::Event& event = log_[i];
-        if (event.kind != *wanted) continue;
         checkers::Stamp& stamp = stamps.emplace_back(
             checkers::Stamp{event.id, event.at, std::string(log_.process_of(i))});
         if (event.message) stamp.message = sim::MessageId(*event.message);

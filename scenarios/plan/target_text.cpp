@@ -284,6 +284,7 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
 
 std::string validate_topic(std::string_view name, const Scenario& scenario) {
     if (scenario.real_clients && model::metadata::is_valid_topic_name(name)) return "";
+    if (sim::find_by(scenario.topics, name, &TopicPlan::name)) return "";
     const std::vector<std::string> known = names_of_topics(scenario);
     if (sim::contains(known, name)) return "";
     const std::string meant = did_you_mean(name, known);

@@ -173,36 +173,38 @@ void HistoryRecorder::on(const sim::Event& event, const model::RecordDelivered& 
 
 void HistoryRecorder::on(const sim::Event& event, const model::PartitionAssigned& payload) {
     Reader& reader = reader_of(event);
-    reader.owned.emplace(payload.partition);
-    assign_owned(event, reader, {std::string(payload.group), payload.generation});
+    assign_owned(event, reader, {std::string(payload.group), payload.generation})
+        .emplace(payload.partition);
 }
 
 /// Jepsen has no seek operation, so a member that seeks backwards continues as a new process.
 void HistoryRecorder::on(const sim::Event& event, const model::ConsumerPositionSet& payload) {
     if (payload.reason != model::PositionReason::kSeek || !payload.position_before) return;
     Reader& reader = reader_of(event);
-    if (reader.owned.empty() || payload.position_after >= *payload.position_before) return;
-    Membership membership = assigns_[*reader.assign].membership;
-    reader = {.process = next_process_++, .owned = std::move(reader.owned)};
-    assign_owned(event, reader, std::move(membership));
+    if (!reader.assign || payload.position_after >= *payload.position_before) return;
+    Assign assign = assigns_[*reader.assign];
+    if (assign.owned.empty()) return;
+    reader = {.process = next_process_++};
+    add_assign(event, reader, std::move(assign));
 }
 
 void HistoryRecorder::on(const sim::Event& event, const model::PartitionRevoked& payload) {
     Reader& reader = reader_of(event);
-    reader.owned.erase(std::string(payload.partition));
-    assign_owned(event, reader, {std::string(payload.group), payload.generation});
+    assign_owned(event, reader, {std::string(payload.group), payload.generation})
+        .erase(std::string(payload.partition));
 }
 
 /// Merges assignment changes at the same instant into one operation, unless records were delivered
-/// between the changes.
-void HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader, Membership membership) {
-    const std::vector<std::string> keys(reader.owned.begin(), reader.owned.end());
+/// between the changes. Returns the partitions of that operation, which the caller changes.
+std::set<std::string>& HistoryRecorder::assign_owned(const sim::Event& event, Reader& reader,
+                                                     Membership membership) {
     const bool is_polling = reader.poll && !polls_ended_[*reader.poll];
-    if (reader.assign && is_polling && reader.at == event.at) {
-        assigns_[*reader.assign] = {keys, std::move(membership)};
-        return;
-    }
-    add_assign(event, reader, {keys, std::move(membership)});
+    if (!reader.assign || !is_polling || reader.at != event.at)
+        add_assign(event, reader, reader.assign ? assigns_[*reader.assign] : Assign());
+    Assign& assign = assigns_[*reader.assign];
+    assign.keys.clear();
+    assign.membership = std::move(membership);
+    return assign.owned;
 }
 
 void HistoryRecorder::add_assign(const sim::Event& event, Reader& reader, Assign assign) {
@@ -353,6 +355,7 @@ std::string HistoryRecorder::fields_of(const Operation& operation, std::string_v
     }
     const Assign& assign = assigns_[operation.what];
     std::vector<std::string> keys;
+    for (const std::string& key : assign.owned) keys.push_back(sim::json_quoted(key));
     for (const std::string& key : assign.keys) keys.push_back(sim::json_quoted(key));
     return fmt::format(R"("f":"assign","value":[{}]{})", fmt::join(keys, ","),
                        fields_of(assign.membership));

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/native/os/scratch_file.h"
 #include "sim/trace.h"
 
@@ -80,7 +81,8 @@ private:
         std::int32_t generation = -1;
     };
     struct Assign {
-        std::vector<std::string> keys;
+        std::vector<std::string> keys = {};  // The partitions of a consumer without a group.
+        std::set<std::string> owned = {};    // The partitions that the group has assigned.
         Membership membership = {};
     };
     struct Commit {
@@ -111,7 +113,6 @@ private:
         /// The index in assigns_ of the assignment that has just completed.
         std::optional<std::size_t> assign = std::nullopt;
         sim::Instant at = sim::Instant::origin();  // The time of `poll` or `assign`.
-        std::set<std::string> owned = {};          // The partitions that the group has assigned.
     };
     using Incarnation = std::pair<std::string, std::uint32_t>;
 
@@ -126,7 +127,8 @@ private:
     void on(const sim::Event& event, const model::ConsumerPositionSet& payload);
     void on(const sim::Event& event, const model::OffsetCommitBegan& payload);
     void on(const sim::Event& event, const model::OffsetCommitEnded& payload);
-    void assign_owned(const sim::Event& event, Reader& reader, Membership membership);
+    std::set<std::string>& assign_owned(const sim::Event& event, Reader& reader,
+                                        Membership membership);
     void add_assign(const sim::Event& event, Reader& reader, Assign assign);
     void on_fault(const sim::Event& event, std::string f, std::string value);
     /// If `send` belongs to an open series of sends, splits that series into single sends.
@@ -160,12 +162,12 @@ private:
     std::vector<Nemesis> nemeses_;
     /// The partitions as JSON strings, such as "orders-0". An unknown partition is "orders-?".
     std::vector<std::string> keys_;
-    std::map<std::string, std::uint32_t, std::less<>> indexes_of_keys_;
+    sim::CachedMap<std::string, std::uint32_t> indexes_of_keys_;
     std::vector<std::uint32_t> keys_of_sends_;  // Indexes in keys_.
     std::vector<std::uint32_t> processes_of_sends_;
     /// The sends whose partition is not known yet, by record value.
     std::map<std::string, std::size_t, std::less<>> sends_without_key_;
-    std::map<std::string, Client, std::less<>> clients_;
+    sim::CachedMap<std::string, Client> clients_;
     std::map<Incarnation, Reader> readers_;
     std::int64_t next_process_ = 0;
 };

@@ -38,8 +38,9 @@ void Tree::move(std::string_view from, std::string_view to) {
     paths.emplace_back(from);
     if (find(to)) remove(to);
     for (const std::string& path : paths) {
-        auto node = entries_.extract(path);
-        INVARIANT(!node.empty(), "a disk moves an entry that is not there");
+        const auto found = entries_.find(path);
+        INVARIANT(found != entries_.end(), "a disk moves an entry that is not there");
+        auto node = entries_.extract(found);
         node.key() = std::string(to) + path.substr(from.size());
         entries_.insert(std::move(node));
     }

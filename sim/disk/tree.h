@@ -1,13 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
 
+#include "sim/cached_map.h"
 #include "sim/disk/cached_file.h"
 #include "sim/id.h"
 
@@ -31,7 +31,7 @@ inline std::shared_ptr<CachedFile> file_in(const TreeEntry* entry) {
 /// Invariant: "/" exists, and the parent directory of each entry exists.
 class Tree {
 public:
-    using Entries = std::map<std::string, TreeEntry, std::less<>>;
+    using Entries = CachedMap<std::string, TreeEntry>;
 
     explicit Tree(DirectoryId root) { entries_.emplace("/", root); }
 

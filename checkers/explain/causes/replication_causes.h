@@ -13,6 +13,7 @@
 #include "checkers/state/cluster/process_history.h"
 #include "checkers/verdict.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -94,7 +95,7 @@ private:
     const sim::Trace& trace_;
     const ProcessHistory& processes_;
     const PartitionHistory& shadows_;
-    std::map<std::string, Partition, std::less<>> partitions_;
+    sim::CachedMap<std::string, Partition> partitions_;
     std::vector<Partition*> by_name_;  // Indexed by NameId. An entry is null until its first use.
     /// The last OFFSET_OUT_OF_RANGE response that each host received.
     std::map<sim::HostId, OutOfRange, std::less<>> out_of_range_;

@@ -14,6 +14,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -117,7 +118,7 @@ public:
 
 private:
     template <class T>
-    using ByName = std::map<std::string, T, std::less<>>;
+    using ByName = sim::CachedMap<std::string, T>;
 
     /// A sample of a producer's send times. It contains the sends whose number is a multiple of
     /// `step`.

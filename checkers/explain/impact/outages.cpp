@@ -80,9 +80,8 @@ Outages::Partition* Outages::find(const sim::Event& event, std::string_view topi
 }
 
 const Outages::Partition* Outages::find(std::string_view name) const {
-    const auto found = std::ranges::find_if(
-        partitions_, [&](const auto& each) { return each.second.name == name; });
-    return found == partitions_.end() ? nullptr : &found->second;
+    const sim::NameId* id = sim::lookup(ids_, name);
+    return id ? &partitions_.at(*id) : nullptr;
 }
 
 void Outages::on_view(const model::PartitionChanged& payload, const sim::Event& event) {
@@ -145,6 +144,7 @@ Outages::Partition* Outages::begin_epoch(const model::BecameLeader& payload,
         // The topic is new, or was recreated with the same name.
         partition = &partitions_[*name];
         partition->name = run_.trace().name(*name);
+        ids_.emplace(partition->name, *name);
         partition->topic_id = payload.topic_id;
         note_existence(partition->name, payload.topic_id);
         partition->leaders.clear();

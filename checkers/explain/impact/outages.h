@@ -15,6 +15,7 @@
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/run/run_state.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -119,7 +120,7 @@ public:
     std::int64_t elections_without_fault() const { return is_unstable_ ? calm_elections_ : 0; }
 
     /// Returns all partitions that ever had a leader, including internal partitions.
-    const std::map<sim::NameId, Partition>& partitions() const { return partitions_; }
+    const sim::CachedMap<sim::NameId, Partition>& partitions() const { return partitions_; }
     /// Returns null if the partition never had a leader.
     const Partition* find(std::string_view name) const;
     /// Returns the last period that started before `at` in which a partition did not exist. The
@@ -176,7 +177,8 @@ private:
 
     const RunState& run_;
     const FaultTimes& faults_;
-    std::map<sim::NameId, Partition> partitions_;
+    sim::CachedMap<sim::NameId, Partition> partitions_;
+    std::map<std::string, sim::NameId, std::less<>> ids_;  // The keys of `partitions_`, by name.
     std::map<std::string, std::vector<Existence>, std::less<>> existences_;  // By partition.
     std::map<std::string, LoggedLeader, std::less<>> logged_leaders_;        // By partition.
     std::set<sim::ProcessId> controllers_;

@@ -1,6 +1,7 @@
 #include "checkers/invariants/guards/client_guards.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"
@@ -38,9 +39,8 @@ void ClientGuards::on_consumer(const ConsumerEvents& event) {
         check_assignment(*taken);
     } else if (const auto* stored = event.as<MemberAssigned>()) {
         if (modern_groups_.contains(stored->group)) return;
-        std::string& all = assignments_[{std::string(stored->group), std::string(stored->member),
-                                         stored->generation}];
-        all.append(all.empty() ? "" : " ").append(stored->partitions);
+        assignments_[{std::string(stored->group), std::string(stored->member), stored->generation}]
+            .merge(names_in(stored->partitions));
     } else if (const auto* group = event.as<GroupStateChanged>()) {
         if (group->protocol == "consumer") modern_groups_.emplace(group->group);
     }
@@ -69,12 +69,12 @@ void ClientGuards::check_assignment(const PartitionAssigned& event) {
     const auto stored =
         assignments_.find({std::string(event.group), std::string(event.member), event.generation});
     if (stored == assignments_.end() || modern_groups_.contains(event.group) ||
-        names_in(stored->second).contains(event.partition))
+        stored->second.contains(event.partition))
         return;
     violations_.add(
         Invariant::kStaleAssignmentIgnored,
         {.text = fmt::format("group {}", event.group), .group = std::string(event.group)},
-        fmt::format("[{}] in generation {}", stored->second, event.generation),
+        fmt::format("[{}] in generation {}", fmt::join(stored->second, " "), event.generation),
         fmt::format("{} takes {}", event.member, event.partition));
 }
 

@@ -10,6 +10,7 @@
 #include "checkers/core/run_config.h"
 #include "checkers/invariants/guards/exchanges.h"
 #include "checkers/invariants/violation.h"
+#include "sim/cached_map.h"
 #include "sim/network/events.h"
 
 namespace assize::checkers {
@@ -36,7 +37,7 @@ public:
 
 private:
     template <class Value>
-    using ByName = std::map<std::string, Value, std::less<>>;
+    using ByName = sim::CachedMap<std::string, Value>;
     struct Position {
         std::optional<model::Offset> offset = std::nullopt;
         sim::EventId set_at{0};
@@ -63,7 +64,8 @@ private:
     const RunConfig* setup_ = nullptr;
     std::map<Life, ByName<Position>> positions_;
     /// The partitions that any coordinator has stored for a group, a member and a generation.
-    std::map<std::tuple<std::string, std::string, std::int32_t>, std::string> assignments_;
+    std::map<std::tuple<std::string, std::string, std::int32_t>, std::set<std::string, std::less<>>>
+        assignments_;
     std::set<std::string, std::less<>> modern_groups_;
     ByName<Leaders> leaders_;
     std::map<Life, Cache> caches_;

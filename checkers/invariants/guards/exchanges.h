@@ -1,6 +1,5 @@
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -8,6 +7,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/life.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 
 namespace assize::checkers {
 
@@ -35,7 +35,7 @@ private:
 
     void note(const sim::Event& event, std::string_view api, sim::HostId peer, bool is_request);
 
-    std::map<Life, std::vector<Exchange>> exchanges_;
+    sim::CachedMap<Life, std::vector<Exchange>> exchanges_;
 };
 
 }  // namespace assize::checkers

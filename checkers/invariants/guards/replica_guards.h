@@ -1,6 +1,5 @@
 #pragma once
 
-#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -8,6 +7,7 @@
 #include "checkers/invariants/guards/exchanges.h"
 #include "checkers/invariants/violation.h"
 #include "checkers/state/cluster/process_history.h"
+#include "sim/cached_map.h"
 
 namespace assize::checkers {
 
@@ -54,9 +54,9 @@ private:
     const ProcessHistory& processes_;
     const Exchanges& exchanges_;
     Violations& violations_;
-    std::map<std::pair<Life, sim::NameId>, Replica> replicas_;
+    sim::CachedMap<std::pair<Life, sim::NameId>, Replica> replicas_;
     /// The highest leader epoch that each node has had for a partition, in any of its lives.
-    std::map<std::pair<std::int32_t, sim::NameId>, std::int32_t> highest_;
+    sim::CachedMap<std::pair<std::int32_t, sim::NameId>, std::int32_t> highest_;
 };
 
 }  // namespace assize::checkers

@@ -170,8 +170,8 @@ const DueDeletions::View& DueDeletions::view(std::uint32_t partition) const {
     View& view = views_[partition];
     if (std::exchange(view.as_of, clock_.last_event()) == clock_.last_event()) return view;
     std::map<sim::EventId, std::pair<std::int64_t, sim::Instant>> starts;
-    for (const state::ReadSpan& span : ledger_.read_spans().all()) {
-        if (span.partition != partition) continue;
+    for (const std::uint32_t index : ledger_.read_spans().of_partition(partition)) {
+        const state::ReadSpan& span = ledger_.read_spans().all()[index];
         if (span.is_final()) starts.try_emplace(span.final_read, span.final_from, span.final_at);
         view.final_from = std::max(view.final_from, span.final_from);
         // A reset to the earliest offset also reveals the log start offset.

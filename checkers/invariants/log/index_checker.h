@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -12,6 +11,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 
 namespace assize::checkers {
 
@@ -78,7 +78,7 @@ private:
     PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     Violations& violations_;
-    std::map<ReplicaKey, Log> logs_;
+    sim::CachedMap<ReplicaKey, Log> logs_;
 };
 
 }  // namespace assize::checkers

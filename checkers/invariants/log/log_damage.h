@@ -14,6 +14,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -134,7 +135,7 @@ private:
     PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     const IndexChecker& indexes_;
-    std::map<ReplicaKey, Log> logs_;
+    sim::CachedMap<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
     /// Each value of Log::damaged_from, by the event that set it. Only damaged logs are listed.
     std::map<ReplicaKey, std::map<std::uint64_t, std::optional<std::int64_t>>> damage_changes_;

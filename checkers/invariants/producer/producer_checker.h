@@ -11,6 +11,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 
 namespace assize::checkers {
 
@@ -103,7 +104,7 @@ private:
     PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     Violations& violations_;
-    std::map<ReplicaKey, Log> logs_;  // Contains only logs with idempotent producers.
+    sim::CachedMap<ReplicaKey, Log> logs_;  // Contains only logs with idempotent producers.
     std::set<ReplicaKey> open_;  // The logs that have rebuilt their state since their last batch.
 };
 

@@ -12,6 +12,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -50,7 +51,7 @@ private:
     /// Identifies what is used, such as a producer id in a partition.
     using Key = std::pair<std::string, std::int64_t>;
     /// Times on the wall clock, in milliseconds.
-    using Times = std::map<Key, std::int64_t>;
+    using Times = sim::CachedMap<Key, std::int64_t>;
 
     std::int64_t wall_ms(const sim::Event& event) const;
     void note(const sim::Event& event, const Key& key, std::int64_t used_ms);

@@ -16,6 +16,7 @@
 #include "checkers/state/cluster/partition_history.h"
 #include "checkers/state/cluster/process_history.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -113,7 +114,7 @@ private:
     };
     /// The part of a node's state that is lost when its process ends.
     struct Duties {
-        std::map<std::size_t, Leadership> leaderships;  // By the partition's number.
+        sim::CachedMap<std::size_t, Leadership> leaderships;  // By the partition's number.
         /// The partitions in `leaderships` that may have a lagging follower.
         std::set<std::size_t> may_lag;
         bool is_controller = false;

@@ -98,27 +98,33 @@ void GroupStabilises::add_partition(const model::PartitionChanged& event, sim::I
     if (clients_run_ || !is_known) topic.added[count - 1] = at;
 }
 
-std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Instant at) const {
-    std::vector<std::string> all;
+bool GroupStabilises::is_unowned(const Group& group, const Partition& partition,
+                                 sim::Instant at) const {
     const auto is_abandoned = [&](const auto& topic) {
         return std::ranges::includes(departed_, topic.second);
     };
+    const auto& [topic, number] = partition;
+    const Topic* known = sim::lookup(topics_, topic);
+    if (!known || number >= known->count()) return false;
     // A group whose members all restart must not seem to be complete in between.
-    const bool has_members = !std::ranges::all_of(group.subscribers, is_abandoned);
-    for (const auto& subscribed : group.subscribers) {
-        const std::string& topic = subscribed.first;
-        const auto known = topics_.find(topic);
-        if (known == topics_.end() || (has_members && is_abandoned(subscribed))) continue;
-        for (std::size_t i = 0; i < known->second.count(); ++i) {
-            const std::optional<sim::Instant>& added = known->second.added[i];
-            if (added && at - *added < group.metadata_max_age) continue;
-            std::string partition = fmt::format("{}-{}", topic, i);
-            // Skip the partition if the metadata record that created it was never committed.
-            if (added && !losses_.in_force(partition)) continue;
-            const auto owners = group.owners.find(partition);
-            if (owners == group.owners.end() || owners->second.empty()) {
-                all.push_back(std::move(partition));
-            }
+    if (is_abandoned(*group.subscribers.find(topic)) &&
+        !std::ranges::all_of(group.subscribers, is_abandoned))
+        return false;
+    const std::optional<sim::Instant>& added = known->added[number];
+    if (added && at - *added < group.metadata_max_age) return false;
+    const std::string name = fmt::format("{}-{}", topic, number);
+    // Skip the partition if the metadata record that created it was never committed.
+    if (added && !losses_.in_force(name)) return false;
+    return sim::value_or_empty(group.owners, name).empty();
+}
+
+std::vector<GroupStabilises::Partition> GroupStabilises::unowned(const Group& group,
+                                                                 sim::Instant at) const {
+    std::vector<Partition> all;
+    for (const auto& [topic, subscribers] : group.subscribers) {
+        const std::size_t count = sim::value_or_empty(topics_, topic).count();
+        for (Partition each{topic, 0}; each.second < count; ++each.second) {
+            if (is_unowned(group, each, at)) all.push_back(each);
         }
     }
     return all;
@@ -134,8 +140,11 @@ bool GroupStabilises::is_stable(const std::string& id, const Group& group) const
 void GroupStabilises::look_at_groups(const sim::Event& event) {
     if (!healed_at_) return;
     for (auto& [id, group] : groups_) {
-        if (group.stable_at || !is_stable(id, group)) continue;
-        if (unowned(group, event.at).empty()) group.stable_at = event.at;
+        if (group.stable_at || (setup_.sees_nodes && !is_stable(id, group))) continue;
+        std::vector<Partition>& waiting = group.waiting;
+        while (!waiting.empty() && !is_unowned(group, waiting.back(), event.at)) waiting.pop_back();
+        if (waiting.empty()) waiting = unowned(group, event.at);
+        if (waiting.empty()) group.stable_at = event.at;
     }
 }
 
@@ -175,7 +184,9 @@ Findings GroupStabilises::finish(const RunState& run) {
 
 void GroupStabilises::explain(const std::string& id, const Group& group,
                               PropertyVerdict& verdict) const {
-    std::vector<std::string> missing = unowned(group, clock_.now());
+    auto missing = sim::collect<std::string>(unowned(group, clock_.now()), [](const auto& each) {
+        return fmt::format("{}-{}", each.first, each.second);
+    });
     const std::size_t count = missing.size();
     if (count > 3) missing.resize(3);
     verdict.group = id;

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
@@ -41,6 +42,7 @@ public:
     bool is_pending(const RunState& run) const override;
 
 private:
+    using Partition = std::pair<std::string, std::size_t>;  // The topic and the number.
     struct Group {
         std::map<std::string, std::set<std::string>> subscribers = {};  // By topic.
         sim::Duration metadata_max_age = sim::Duration::zero();
@@ -52,6 +54,8 @@ private:
         sim::Duration longest = sim::Duration::zero();
         /// The first time after the faults at which the group was stable.
         std::optional<sim::Instant> stable_at = {};
+        /// Some partitions that had no owner. While one still has none, no search is needed.
+        std::vector<Partition> waiting = {};
     };
 
     void on(const model::GroupStateChanged& payload, const sim::Event& event);
@@ -62,7 +66,8 @@ private:
     bool is_stable(const std::string& id, const Group& group) const;
     void add_partition(const model::PartitionChanged& event, sim::Instant at);
     /// Returns the partitions that the group should be reading at time `at` but that have no owner.
-    std::vector<std::string> unowned(const Group& group, sim::Instant at) const;
+    std::vector<Partition> unowned(const Group& group, sim::Instant at) const;
+    bool is_unowned(const Group& group, const Partition& partition, sim::Instant at) const;
     void explain(const std::string& id, const Group& group, PropertyVerdict& verdict) const;
 
     const sim::Trace& trace_;

@@ -11,6 +11,7 @@
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 
 namespace assize::checkers {
 
@@ -63,7 +64,7 @@ private:
 
     const sim::Trace& trace_;
     const WhiteBox& box_;
-    std::map<Log, Producers> logs_;
+    sim::CachedMap<Log, Producers> logs_;
     std::int64_t batches_ = 0;
     std::int64_t duplicates_ = 0;
     std::vector<Violation> violations_;

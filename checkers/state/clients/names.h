@@ -1,13 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "checkers/core/checker_assert.h"
+#include "sim/cached_map.h"
 #include "sim/containers.h"
 
 namespace assize::checkers::state {
@@ -57,7 +57,7 @@ private:
     std::vector<std::string> texts_;
     std::vector<std::uint32_t> first_;  // The result of first_of() for each number.
     bool has_renewed_ = false;
-    std::map<std::string, std::uint32_t, std::less<>> numbers_;
+    sim::CachedMap<std::string, std::uint32_t> numbers_;
 };
 
 }  // namespace assize::checkers::state

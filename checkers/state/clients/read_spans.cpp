@@ -161,8 +161,9 @@ void ReadSpans::on(const sim::ProcessDied& payload, const sim::Event& event) {
 }
 
 const ReadSpan* ReadSpans::final_of(std::uint32_t partition) const {
-    for (auto it = all_.rbegin(); it != all_.rend(); ++it) {
-        if (it->partition == partition && it->is_final()) return &*it;
+    const std::vector<std::uint32_t>& spans = of_partition(partition);
+    for (auto it = spans.rbegin(); it != spans.rend(); ++it) {
+        if (all_[*it].is_final()) return &all_[*it];
     }
     return nullptr;
 }
@@ -193,6 +194,7 @@ ReadSpan& ReadSpans::begin(const sim::Event& event, std::uint32_t reader, std::u
         "the current read span is of its reader and partition");
     if (now != kNoNumber) end_span(all_[now], ReadSpanEnd::kAssigned, event);
     now = static_cast<std::uint32_t>(all_.size());
+    by_partition_[partition].push_back(now);
     return all_.emplace_back(ReadSpan{.reader = reader,
                                       .partition = partition,
                                       .incarnation = event.emitter->incarnation.value()});

@@ -8,6 +8,7 @@
 #include "checkers/state/clients/names.h"
 #include "checkers/state/clients/sends.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/events.h"
 #include "sim/trace.h"
 
@@ -39,6 +40,10 @@ public:
 
     /// Returns all read spans in the order in which they started.
     const std::vector<ReadSpan>& all() const { return all_; }
+    /// Returns the indexes in all() of the spans of one partition, in ascending order.
+    const std::vector<std::uint32_t>& of_partition(std::uint32_t partition) const {
+        return sim::value_or_empty(by_partition_, partition);
+    }
     const std::string& reader_name(std::uint32_t reader) const { return readers_[reader]; }
     /// Returns the latest span that contains a final read of the partition, or null.
     const ReadSpan* final_of(std::uint32_t partition) const;
@@ -74,6 +79,7 @@ private:
     Names& groups_;
     Names& readers_;
     std::vector<ReadSpan> all_;
+    sim::CachedMap<std::uint32_t, std::vector<std::uint32_t>> by_partition_;
     /// The index of the current span for each reader and partition, or kNoNumber.
     std::vector<std::vector<std::uint32_t>> current_;
     std::vector<Phantom> phantoms_;

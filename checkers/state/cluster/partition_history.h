@@ -12,6 +12,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/state/cluster/replica_logs.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -161,7 +162,7 @@ private:
     std::size_t count_ = 0;
     /// The key is a string because a label may have no NameId. Creating a NameId here would change
     /// the hash of the trace.
-    std::map<std::string, Named, std::less<>> by_label_;
+    sim::CachedMap<std::string, Named> by_label_;
     /// Indexed by NameId. An entry is null until an event mentions the partition's name.
     std::vector<Named*> by_name_;
     Deletions deletions_by_id_;

@@ -10,6 +10,7 @@
 
 #include "checkers/core/event_of.h"
 #include "model/events.h"
+#include "sim/cached_map.h"
 #include "sim/disk/events.h"
 #include "sim/events.h"
 #include "sim/network/events.h"
@@ -159,7 +160,7 @@ private:
     void on_host(const Events& event, Entry& process);
 
     const sim::Trace& trace_;
-    std::map<std::string, Entry, std::less<>> by_name_;
+    sim::CachedMap<std::string, Entry> by_name_;
     /// Indexed by process id. An entry is null until an event mentions the process.
     std::vector<Entry*> by_id_;
     std::map<model::BrokerId, Node> nodes_;

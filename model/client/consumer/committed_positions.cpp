@@ -54,11 +54,9 @@ MemberIdentity CommittedPositions::identity() const {
 }
 
 void CommittedPositions::look_up() {
-    if (under_way_) return;
-    Queries questions = without_position();
-    if (questions.empty()) return;
+    if (!needs_look_up()) return;
     under_way_ = true;
-    tasks_.spawn([this, questions](sim::Fiber& fiber) {
+    tasks_.spawn([this, questions = without_position()](sim::Fiber& fiber) {
         respond(fiber, questions);
         under_way_ = false;
         assignment_.work.notify_all();

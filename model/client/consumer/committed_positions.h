@@ -43,7 +43,7 @@ public:
     /// attempt.
     void look_up();
     /// Returns true if look_up() has work to do.
-    bool needs_look_up() const { return !under_way_ && !without_position().empty(); }
+    bool needs_look_up() const { return !under_way_ && assignment_.is_initializing(); }
 
 private:
     /// Versions of partition states without a position, to detect a position that was set

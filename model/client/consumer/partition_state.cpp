@@ -156,6 +156,15 @@ bool Assignment::is_in_doubt() {
     return changes.may_be_in_doubt;
 }
 
+bool Assignment::is_initializing() {
+    const auto is_new = [](const auto& entry) {
+        return entry.second->state() == FetchState::kInitializing;
+    };
+    changes.may_be_initializing =
+        changes.may_be_initializing && std::ranges::any_of(partitions, is_new);
+    return changes.may_be_initializing;
+}
+
 TopicPartitionState* Assignment::find(const TopicPartition& partition) const {
     const auto found = partitions.find(partition);
     return found == partitions.end() ? nullptr : found->second.get();
@@ -165,6 +174,7 @@ TopicPartitionState& Assignment::add(const TopicPartition& partition, Metadata& 
     constexpr std::uint64_t kVersionsOfOneAssignment = std::uint64_t{1} << 32;
     auto& state = partitions[partition];
     additions += 1;
+    changes.may_be_initializing = true;
     state = std::make_unique<TopicPartitionState>(partition, additions * kVersionsOfOneAssignment,
                                                   changes);
     metadata.add_topic(partition.topic);

@@ -17,6 +17,7 @@
 #include "model/config/client_config.h"
 #include "model/events/client.h"
 #include "model/types.h"
+#include "sim/cached_map.h"
 #include "sim/process.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
@@ -40,6 +41,7 @@ struct PartitionChanges {
     std::map<BrokerId, std::set<TopicPartition>> by_broker = {};
     sim::MonotonicInstant last_retry_at = sim::MonotonicInstant::origin();  // Of all partitions.
     bool may_be_in_doubt = false;  // Set whenever a state becomes kAwaitReset or kAwaitValidation.
+    bool may_be_initializing = false;  // Set whenever a partition is added.
 };
 
 /// A partition assigned to a consumer, with its position.
@@ -150,7 +152,7 @@ private:
 /// Assigned partitions and undelivered errors, shared by the consumer's fibers.
 struct Assignment {
     PartitionChanges changes = {};
-    std::map<TopicPartition, std::unique_ptr<TopicPartitionState>> partitions = {};
+    sim::CachedMap<TopicPartition, std::unique_ptr<TopicPartitionState>> partitions = {};
     std::deque<ConsumerError> errors = {};
     sim::Condition arrived = {};  // New records, errors, or positions.
     sim::Condition work = {};     // New work for the fetching fibers.
@@ -158,6 +160,8 @@ struct Assignment {
 
     /// Returns true if the position of any partition awaits a reset or a validation.
     bool is_in_doubt();
+    /// Returns true if any partition is in kInitializing.
+    bool is_initializing();
     /// Returns null if the partition is not currently assigned.
     TopicPartitionState* find(const TopicPartition& partition) const;
     /// Adds a partition, with its leader if that is known.

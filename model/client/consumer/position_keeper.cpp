@@ -65,9 +65,10 @@ sim::Deadline PositionKeeper::next_retry(sim::Fiber& fiber) const {
 
 TopicPartitionState* PositionKeeper::state_if_pending(const Queries& questions,
                                                       const TopicPartition& partition) const {
-    const auto question = std::ranges::find(questions, partition, &Query::partition);
+    const auto question = std::ranges::lower_bound(questions, partition, {}, &Query::partition);
     TopicPartitionState* state = assignment_.find(partition);
-    const bool asks = question != questions.end() && state && state->version() == question->version;
+    const bool asks = question != questions.end() && question->partition == partition && state &&
+                      state->version() == question->version;
     return asks ? state : nullptr;
 }
 

@@ -37,7 +37,7 @@ private:
         TopicPartition partition;
         std::uint64_t version;
     };
-    using Queries = std::vector<Query>;
+    using Queries = std::vector<Query>;  // In the order of their partitions.
     /// The last position up to which the leader's log equals the consumed records.
     struct Divergence {
         Offset offset;

@@ -14,6 +14,7 @@
 #include "model/client/producer/transaction_state.h"
 #include "model/config/client_config.h"
 #include "model/types.h"
+#include "sim/cached_map.h"
 #include "sim/fiber.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
@@ -54,7 +55,7 @@ public:
 
     PartitionQueue& queue(const TopicPartition& partition);
     /// Returns all queues, by partition. Their addresses do not change.
-    std::map<TopicPartition, PartitionQueue>& queues() { return queues_; }
+    sim::CachedMap<TopicPartition, PartitionQueue>& queues() { return queues_; }
 
     /// Returns when the first batch of a queue can be sent: now, when linger or backoff ends, or
     /// never if the queue is empty or muted, or if an idempotent producer has to wait.
@@ -98,7 +99,7 @@ private:
     const config::ProducerConfig& config_;
     ProducerTransactionState* const transactions_;
     BufferPool memory_;
-    std::map<TopicPartition, PartitionQueue> queues_;
+    sim::CachedMap<TopicPartition, PartitionQueue> queues_;
     PartitionQueue* last_used_ = nullptr;  // Records without a key come in runs for one partition.
     /// By the time of creation and the number. The parts of a split batch have its time.
     std::map<std::pair<sim::MonotonicInstant, std::uint64_t>, ProducerBatch*> unsettled_;

@@ -2,7 +2,6 @@
 
 #include <compare>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -10,6 +9,7 @@
 #include "model/planted_bug.h"
 #include "model/types.h"
 #include "model/wire/error_code.h"
+#include "sim/cached_map.h"
 
 namespace assize::model::client {
 
@@ -108,7 +108,7 @@ private:
     const bool transactional_;
     const std::optional<PlantedBug> bug_;
     std::optional<ProducerIdAndEpoch> identity_;
-    std::map<TopicPartition, PartitionSequences> partitions_;
+    sim::CachedMap<TopicPartition, PartitionSequences> partitions_;
     std::int32_t unresolved_ = 0;  // Number of partitions with an unresolved sequence number.
     bool epoch_requested_ = false;
 };

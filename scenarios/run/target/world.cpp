@@ -41,6 +41,8 @@ World::World(sim::Simulation& simulation, const Plan& plan,
         auto topic = topic_changed_by(fault.action);
         if (topic) changed_topics_.insert(std::move(*topic));
     }
+    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults))
+        most_partitions_.emplace(topic.name, topic.partitions);
     for (const TopicPlan& topic : plan.topics) {
         if (changed_topics_.contains(topic.name)) continue;
         std::ranges::move(partitions_ever(topic.name), std::back_inserter(fixed_partitions_));
@@ -69,10 +71,17 @@ std::vector<sim::Address> World::bootstrap(const ClientHost& client) const {
 }
 
 sim::Address World::address_of(const std::string& broker, const ClientHost& client) const {
-    const auto all =
-        *model::broker::listeners_of(model_cluster().config_of(broker).settings_of_file(), broker);
-    return {host(broker).id(),
-            format::listener_named(all, client.listener.value_or(client_listener(plan_))).port};
+    const model::config::Settings& file = model_cluster().config_of(broker).settings_of_file();
+    const std::string listener = client.listener.value_or(client_listener(plan_));
+    auto port = ports_.find(std::tie(broker, listener, file));
+    if (port == ports_.end()) {
+        const auto all = *model::broker::listeners_of(file, broker);
+        port = ports_
+                   .emplace(std::tuple(broker, listener, file),
+                            format::listener_named(all, listener).port)
+                   .first;
+    }
+    return {host(broker).id(), port->second};
 }
 
 void World::link_racks(const std::string& name) {
@@ -257,12 +266,9 @@ std::vector<model::TopicPartition> World::partitions_now(std::string_view name) 
 }
 
 std::vector<model::TopicPartition> World::partitions_ever(std::string_view name) const {
-    const std::vector<TopicPlan> topics = topics_ever(plan_.topics, plan_.faults);
-    const auto topic = std::ranges::find(topics, name, &TopicPlan::name);
     std::vector<model::TopicPartition> all;
-    for (std::int32_t i = 0; topic != topics.end() && i < topic->partitions; ++i) {
-        all.push_back({topic->name, i});
-    }
+    for (std::int32_t i = 0; i < sim::value_or(most_partitions_, name, 0); ++i)
+        all.push_back({std::string(name), i});
     return all;
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "model/cluster.h"
@@ -175,6 +176,12 @@ private:
     std::vector<std::string> placed_;           // The hosts that have a rack and have been created.
     /// The partitions of the topics that are not in changed_topics_.
     std::vector<model::TopicPartition> fixed_partitions_;
+    /// The most partitions that each topic of the plan can have.
+    std::map<std::string, std::int32_t, std::less<>> most_partitions_;
+    /// The results of address_of(), by the broker, the listener and the broker's settings.
+    mutable std::map<std::tuple<std::string, std::string, model::config::Settings>, sim::Port,
+                     std::less<>>
+        ports_;
     std::set<std::string> changed_topics_;  // The topics that the plan's admin actions change.
     /// The processes that are not nodes: clients, and helpers such as the simulated administrator.
     std::map<std::string, sim::Process*, std::less<>> others_;

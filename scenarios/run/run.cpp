@@ -20,6 +20,7 @@
 #include "scenarios/run/target/external_clients.h"
 #include "scenarios/run/target/operator.h"
 #include "scenarios/run/target/recovery_check.h"
+#include "scenarios/run/target/topics.h"
 #include "scenarios/run/target/world.h"
 #include "scenarios/run/time_limits.h"
 #include "scenarios/run/workloads/workloads.h"
@@ -213,8 +214,13 @@ bool Run::boot() {
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
-    const bool there = await(
-        kBootLimit, [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); });
+    const auto is_over = [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); };
+    bool there = false;
+    // The limit applies to a wait without progress, because many topics take long.
+    for (std::optional<std::size_t> seen; !there && seen != topics_->progress();) {
+        seen = topics_->progress();
+        there = await(kBootLimit, is_over);
+    }
     for (const std::string& error : topics_->errors()) give_up(error);
     if (!there && !has_to_stop()) give_up("the topics were not created in time");
     if (!there || !result_.errors.empty()) return false;
@@ -576,7 +582,11 @@ RunResult run(const Plan& plan, const RunOptions& options) {
         rejected.errors.push_back({"this program cannot start Kafka's nodes or clients"});
         return rejected;
     }
-    return Run(plan, options).go();
+    auto whole = std::make_unique<Run>(plan, options);
+    RunResult result = whole->go();
+    if (options.is_last_of_process && options.is_last_of_process())
+        static_cast<void>(whole.release());
+    return result;
 }
 
 }  // namespace assize::scenarios

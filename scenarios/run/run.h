@@ -133,6 +133,10 @@ struct RunOptions {
     /// Additional time without faults before the final check. It must not change any result.
     sim::Duration quiet_period = sim::Duration::zero();
     BeforeVerdict before_verdict = {};
+    /// Called after the verdict. Returns true if the process calls _exit() before it makes another
+    /// run. The simulation is then not destroyed, which spares a forked process the copies of all
+    /// its memory pages.
+    std::function<bool()> is_last_of_process = {};
 };
 
 struct RunStats {

@@ -89,6 +89,20 @@ AdminResult<Uuid> Admin::create_topic(sim::Fiber& fiber, const NewTopic& topic) 
     });
 }
 
+AdminResult<std::vector<std::string>> Admin::create_topics(sim::Fiber& fiber,
+                                                           const std::vector<NewTopic>& topics) {
+    const wire::CreateTopicsRequest request{
+        .topics = sim::collect<wire::CreateTopicsRequest::Topic>(topics, wire_topic),
+        .timeout_ms = timeout_ms()};
+    const auto response =
+        TRY(retry(fiber, [&] { return ask_controller(fiber, request, versions::kCreateTopics); }));
+    std::vector<std::string> created;
+    for (const auto& each : response.topics) {
+        if (each.error_code == ErrorCode::kNone) created.push_back(each.name);
+    }
+    return created;
+}
+
 AdminResult<void> Admin::delete_topic(sim::Fiber& fiber, std::string_view topic) {
     const wire::DeleteTopicsRequest request{.topic_names = {std::string(topic)},
                                             .timeout_ms = timeout_ms()};

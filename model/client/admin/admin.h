@@ -144,6 +144,9 @@ public:
 
     /// Returns the topic's id.
     AdminResult<Uuid> create_topic(sim::Fiber& fiber, const NewTopic& topic);
+    /// Sends one request for all topics. Returns the names of those that it has created.
+    AdminResult<std::vector<std::string>> create_topics(sim::Fiber& fiber,
+                                                        const std::vector<NewTopic>& topics);
     AdminResult<void> delete_topic(sim::Fiber& fiber, std::string_view topic);
     /// Increases the number of partitions to `count`.
     AdminResult<void> create_partitions(sim::Fiber& fiber, std::string_view topic,

@@ -106,7 +106,8 @@ private:
             write_all(socket_, kRealRunBegins);
             if (mkdir(folder_.c_str(), 0700) == 0) setenv("TMPDIR", folder_.c_str(), 1);
         }
-        RunOptions options{.interrupted = [this] { return is_abandoned_; }};
+        RunOptions options{.interrupted = [this] { return is_abandoned_; },
+                           .is_last_of_process = [this] { return is_branch_; }};
         if (jobs_.start == RunStart::kBranchPoint) {
             options.branch = [&]() -> const Plan& { return fork_branches(trunk); };
         } else if (jobs_.start == RunStart::kLastFault && late_branch_point(trunk)) {

@@ -22,28 +22,6 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
     return some;
 }
 
-/// Creates a topic. A large topic takes several requests, because Kafka rejects a request for
-/// 10,000 partitions.
-///
-/// The admin client retries a slow request, although the first attempt may have succeeded. The
-/// errors TOPIC_ALREADY_EXISTS and INVALID_PARTITIONS therefore count as success.
-model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::client::Admin& admin,
-                                                 const TopicPlan& plan) {
-    using model::wire::ErrorCode;
-    constexpr std::int32_t kAtOnce = 5'000;
-    TopicPlan part = plan;
-    if (plan.assignment.empty()) part.partitions = std::min(plan.partitions, kAtOnce);
-    const auto made = admin.create_topic(fiber, new_topic(part));
-    if (!made && made.error().code != ErrorCode::kTopicAlreadyExists)
-        return sim::Failure(made.error());
-    while (part.partitions < plan.partitions) {
-        part.partitions = std::min(plan.partitions, part.partitions + kAtOnce);
-        const auto added = admin.create_partitions(fiber, plan.name, part.partitions);
-        if (!added && added.error().code != ErrorCode::kInvalidPartitions) return added;
-    }
-    return {};
-}
-
 }  // namespace
 
 // --- Workloads
@@ -230,35 +208,6 @@ std::int64_t Workloads::delivered() const {
     for (const auto& member : members_) sum += member->delivered();
     for (const auto& worker : workers_) sum += worker->delivered();
     return sum;
-}
-
-// --- Topics
-
-Topics::Topics(World& world, Operator& by) : world_(world) {
-    for (const TopicPlan& plan : world.plan().topics) {
-        by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
-            auto made = create_in_steps(fiber, admin, plan);
-            // Retry after a failed login, because another broker may have a valid certificate.
-            while (!made &&
-                   made.error().code == model::wire::ErrorCode::kSaslAuthenticationFailed) {
-                fiber.sleep(sim::Duration::milliseconds(100));
-                made = create_in_steps(fiber, admin, plan);
-            }
-            if (!made) {
-                errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,
-                                              to_string(made.error().code), made.error().message));
-            }
-            made_ += 1;
-        });
-    }
-}
-
-bool Topics::are_topics_ready() const {
-    if (made_ < world_.plan().topics.size()) return false;
-    return std::ranges::all_of(world_.partitions(), [&](const auto& partition) {
-        const auto* state = world_.registration(partition);
-        return state && state->leader && state->isr.size() == state->replicas.size();
-    });
 }
 
 }  // namespace assize::scenarios

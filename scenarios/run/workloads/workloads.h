@@ -90,22 +90,4 @@ private:
     std::map<std::string, Group> groups_;  // By group.id.
 };
 
-/// The topics of a plan. The simulated admin client (Operator) creates them concurrently.
-class Topics {
-public:
-    /// Requires: The arguments must outlive this object, and this object must exist as long as the
-    /// simulation runs.
-    Topics(World& world, Operator& by);
-
-    /// Returns true if all topics exist, and all their replicas are in sync.
-    bool are_topics_ready() const;
-    /// Returns the errors of topics that could not be created.
-    const std::vector<std::string>& errors() const { return errors_; }
-
-private:
-    World& world_;
-    std::size_t made_ = 0;
-    std::vector<std::string> errors_;
-};
-
 }  // namespace assize::scenarios

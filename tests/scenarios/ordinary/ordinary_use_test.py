@@ -197,6 +197,28 @@ class Losses(OrdinaryTest):
 
 
 class Causes(OrdinaryTest):
+    def said_about(self, exit_code: int, scenario: str) -> str:
+        (self.folder / "own.toml").write_text(scenario)
+        return " ".join(self.assize(exit_code, "run", "own.toml").stdout.split())
+
+    def test_a_disk_that_is_too_small_violates_no_guarantee(self):
+        said = self.said_about(VIOLATED, """
+            cluster = { timeouts = "short", disk.capacity = "1MiB" }
+            topic = [{ name = "t" }]
+            producer = [{ topic = "t", rate = 50, value_bytes = 8000 }]
+            phases = { faults = "4s", within = "20s" }""")
+        self.assertRegex(said, "^STUCK.* its disk is full")
+        self.assertNotIn("violates", said)
+        self.assertNotIn("another cause", said)
+
+    def test_a_minimum_above_the_number_of_replicas_has_one_value(self):
+        said = self.said_about(HELD, """
+            topic = [{ name = "t", replication_factor = 2, config."min.insync.replicas" = 3 }]
+            producer = [{ topic = "t", rate = 5 }]
+            fault = [{ at = "2s", crash = "followers(t-0)", for = "30s" }]""")
+        self.assertIn("t-0 did not have all 2 of its replicas in sync", said)
+        self.assertNotIn("than min.insync.replicas=2", said)
+
     def test_an_election_after_the_only_disk_was_wiped_is_not_blamed(self):
         verdict = self.verdict(VIOLATED, INPUTS / "forced_election.toml")
         self.assertEqual(durability(verdict)["caveats"], ["all-replicas-lose-data"])
@@ -213,6 +235,28 @@ class Waits(OrdinaryTest):
         cause = verdict["account"]["longest_read_outage"]["cause"]
         self.assertIn("group p was in a rebalance", cause)
         self.assertNotIn("broker-3", cause)
+
+
+class ManyTopics(OrdinaryTest):
+    @staticmethod
+    def with_topics(count: int, last: str = "") -> str:
+        topics = "".join(f'[[topic]]\nname = "t{each}"\n' for each in range(count))
+        return ('producer = [{ topic = "t0", rate = 5 }]\nphases.faults = "1s"\n'
+                f'cluster.timeouts = "short"\n{topics}{last}')
+
+    def test_thousands_of_topics_are_created_in_a_few_requests(self):
+        self.verdict(HELD, self.with_topics(2000))
+        self.assertEqual(len(self.events("topic_created")), 2000)
+
+    def test_clients_do_not_wait_for_the_logs_of_thousands_of_partitions(self):
+        verdict = self.verdict(HELD, self.with_topics(1, "partitions = 2200"))
+        self.assertNotIn("waited", json.dumps(verdict))
+
+    def test_a_topic_that_kafka_rejects_in_a_batch_is_named(self):
+        colliding = '[[topic]]\nname = "a.b"\n[[topic]]\nname = "a_b"\n'
+        (self.folder / "own.toml").write_text(self.with_topics(120, colliding))
+        self.assertRegex(self.assize(BAD_INPUT, "run", "own.toml").stderr,
+                         r"topic 'a_b' cannot be created: INVALID_TOPIC_EXCEPTION")
 
 
 class NewPartitions(OrdinaryTest):

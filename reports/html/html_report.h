@@ -16,5 +16,7 @@ namespace assize::reports {
 /// Assize. The run is embedded as JSON. Its events are stored as compressed columns, which take
 /// about 8 bytes per event. `plan` is the text of plan.toml, and is shown unchanged.
 std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan);
+struct RunViews;
+std::string html_report(const RunViews& views, std::string_view plan);
 
 }  // namespace assize::reports

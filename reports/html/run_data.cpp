@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <tuple>
 
 #include "checkers/core/property_table.h"
 #include "reports/html/lane_data.h"
@@ -96,12 +97,12 @@ Json headline_json(const Story& story) {
 }
 
 /// Returns the indexes of the events that the run's timeline shows.
-std::set<std::size_t> slice_of(const EventLog& log, const checkers::Verdict& verdict) {
+std::set<std::size_t> slice_of(const EventLog& log, const std::vector<Timeline>& pages) {
     std::set<std::size_t> events;
     const auto add = [&](sim::EventId id) {
         if (const auto index = log.find(id)) events.insert(*index);
     };
-    for (const Timeline& page : make_timelines(log, verdict)) {
+    for (const Timeline& page : pages) {
         for (const Timeline::Row& row : page.rows) {
             add(row.event);
             std::ranges::for_each(row.more, add);
@@ -189,13 +190,13 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
     };
 }
 
-std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
-                     std::string_view plan) {
+std::string run_data(const RunViews& views, std::string_view plan) {
+    const auto& [run, describer, sources] = std::tie(views.run, views.describer, views.sources);
+    const EventLog& log = sources.log;
     const nlohmann::ordered_json verdict = verdict_document(run);
-    const TimelineSources sources(log, describer, run.verdict);
     Json data = summary_data(run, log, describer);
     data.update(Json{
-        {"slice", slice_of(log, run.verdict)},
+        {"slice", slice_of(log, views.pages)},
         {"deliveries", verdict.value("deliveries", nlohmann::ordered_json::array())},
         {"missing_checks", verdict.value("missing_checks", nlohmann::ordered_json::array())},
         {"groups", verdict.at("groups")},

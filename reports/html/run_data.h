@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "reports/html/run_views.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
 #include "reports/words/describe.h"
@@ -19,7 +20,6 @@ nlohmann::ordered_json properties_data(const checkers::Verdict& verdict);
 
 /// Returns the run's data for report.html, excluding the events. The JSON is safe to embed in a
 /// script element.
-std::string run_data(const RunSummary& run, const EventLog& log, const Describer& describer,
-                     std::string_view plan);
+std::string run_data(const RunViews& views, std::string_view plan);
 
 }  // namespace assize::reports

@@ -143,7 +143,11 @@ std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t max
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options) {
     const Describer describer(log);
-    const TimelineSources sources(log, describer, verdict, options.subjects);
+    return make_timelines(TimelineSources(log, describer, verdict, options.subjects), options);
+}
+
+std::vector<Timeline> make_timelines(const TimelineSources& sources,
+                                     const TimelineOptions& options) {
     const Selection selection = Selector(sources, options).select();
     Timeline timeline = Assembly(sources, options, selection).assemble();
     timeline.title = title_of(sources.property, sources.focus);

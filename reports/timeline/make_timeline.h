@@ -36,5 +36,9 @@ struct TimelineOptions {
 /// witness, the faults, or changes of the partition's roles, leader epoch and ISR.
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options = {});
+struct TimelineSources;
+/// Requires: `sources` was made with the subjects of `options`.
+std::vector<Timeline> make_timelines(const TimelineSources& sources,
+                                     const TimelineOptions& options);
 
 }  // namespace assize::reports

@@ -186,17 +186,40 @@ std::vector<std::string> leftovers_of(const reports::EventLog::Origin& origin) {
     return files;
 }
 
+/// The most events that a log contains completely.
+constexpr std::int64_t kMaxEventsInLog = 300'000;
+/// The estimated memory for one event, both in the log and while the reports are generated.
+constexpr std::int64_t kBytesOfEvent = 500;
+
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
-    constexpr std::int64_t kMaxEvents = 300'000;
-    // The estimated memory for one event, both in the log and while the reports are generated.
-    constexpr std::int64_t kBytesOfEvent = 500;
     return static_cast<std::int64_t>(outline.events) >
-           std::min(kMaxEvents, limits.memory_bytes / kBytesOfEvent);
+           std::min(kMaxEventsInLog, limits.memory_bytes / kBytesOfEvent);
+}
+
+/// Returns true if the log should be filled during the run, which is cheaper than parsing the trace
+/// file. A run that becomes too long discards that log, and its limit on memory must not notice it.
+bool fills_log(const Plan& plan, const LiveOptions& options) {
+    std::int64_t partitions = 0;
+    for (const TopicPlan& topic : plan.topics) partitions += topic.partitions;
+    return !options.external_clients && !has_real_processes(plan) && partitions <= 1000 &&
+           plan.phases.faults <= sim::Duration::seconds(600) &&
+           options.limits.memory_bytes >= 8 * kMaxEventsInLog * kBytesOfEvent;
+}
+
+void add_recorder(RunOptions& run, reports::EventLog& log) {
+    run.observers.push_back([&log](sim::Trace& trace) {
+        return std::make_unique<reports::EventRecorder>(trace, log, kMaxEventsInLog);
+    });
 }
 
 void read_log(const reports::EventLog::Origin& origin, LiveRun& live_run) {
     RunResult& result = live_run.result;
     if (result.interrupted || result.stats.events == 0) return;
+    if (!origin.outline && live_run.log.size() == result.stats.events) {
+        live_run.log.set_origin(origin);
+        live_run.log.set_time_zero(result.verdict.time_zero);
+        return;
+    }
     auto excerpt = read_events(origin, result.verdict);
     if (excerpt) {
         live_run.log = std::move(excerpt->log);
@@ -232,6 +255,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         if (options.on_trace) options.on_trace(trace, *recorder);
         return recorder;
     });
+    if (fills_log(plan, options)) add_recorder(run_options, live_run.log);
     add_file_keepers(run_options, options, of_files);
     run_options.interrupted = [&] {
         if (options.ends_itself) return false;

@@ -22,8 +22,7 @@ namespace assize::scenarios {
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
-    /// The events of the run, read from the trace file. For a long run, `log` contains only some of
-    /// the events.
+    /// The events of the run. For a long run, `log` contains only some of the events.
     reports::EventLog log;
     /// True if the events were not read into `log`. The run then gets no pictures and no HTML page.
     bool is_brief = false;

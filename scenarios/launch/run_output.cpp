@@ -7,13 +7,11 @@
 #include <set>
 #include <utility>
 
-#include "reports/drawing/svg.h"
 #include "reports/html/html_report.h"
+#include "reports/html/run_views.h"
 #include "reports/json/outline_json.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/run_document.h"
-#include "reports/story/story_picture.h"
-#include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
 #include "reports/trace/event_log.h"
 #include "reports/words/quoting.h"
@@ -57,16 +55,10 @@ std::string fault_words(const Plan& plan, const RunResult& result) {
 }
 
 /// Writes the story picture as timeline.svg, and the message diagram as timeline.txt.
-sim::Result<void, std::string> write_timelines(RunFolder& folder,
-                                               const reports::RunSummary& summary,
-                                               const reports::EventLog& log) {
-    TRY(folder.write(kTimelineSvgFile, to_svg(reports::story_picture(summary, log))));
-    const std::vector<reports::Timeline> pages = reports::make_timelines(
-        log, summary.verdict,
-        {.command = fmt::format("assize timeline {} --all", reports::for_shell(summary.folder)),
-         .target = summary.target_name()});
+sim::Result<void, std::string> write_timelines(RunFolder& folder, const reports::RunViews& views) {
+    TRY(folder.write(kTimelineSvgFile, views.story_svg));
     std::string text;
-    for (const reports::Timeline& page : pages) {
+    for (const reports::Timeline& page : views.pages) {
         text += (text.empty() ? "" : "\n") + reports::to_text(page, {.legend = true});
     }
     return folder.write(kTimelineTextFile, sim::with_controls_escaped(text));
@@ -91,10 +83,13 @@ sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::Ru
     }
     if (live_run.result.served) summary.files.emplace_back(kSessionFile);
     if (live_run.is_brief) return folder.write(kVerdictFile, reports::to_verdict_json(summary));
-    TRY(write_timelines(folder, summary, live_run.log));
+    const reports::RunViews views(
+        summary, live_run.log,
+        {.command = fmt::format("assize timeline {} --all", reports::for_shell(summary.folder)),
+         .target = summary.target_name()});
+    TRY(write_timelines(folder, views));
     phases.done("drawing");
-    TRY(folder.write(kReportFile,
-                     reports::html_report(summary, live_run.log, plan_without_secrets(plan_text))));
+    TRY(folder.write(kReportFile, reports::html_report(views, plan_without_secrets(plan_text))));
     phases.done("report.html");
     return folder.write(kVerdictFile, reports::to_verdict_json(summary));
 }

@@ -124,7 +124,8 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
             queue_timeline(*cell, shown.columns[impact], run);
         }
     };
-    waiting_.push_back({{"run", "--out", folder_, "--", path}, on_written});
+    // The audit tests its own fixes, so the examples need no experiments.
+    waiting_.push_back({{"run", "--max-rerun-events=0", "--out", folder_, "--", path}, on_written});
     return {};
 }
 

@@ -11,7 +11,7 @@ assize_script_test(museum SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:
                         "Museum.test_a_plan_*")
 
 # These only start other programs, so they are scripts.
-foreach(name fixture hunt scale service virtual)
+foreach(name commands fixture hunt scale service virtual)
   set(script "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/assize-bench-${name}")
   configure_file(${name}.py "${script}" COPYONLY)
 endforeach()
@@ -21,6 +21,10 @@ endforeach()
 foreach(file buggy.py scenario.toml)
   configure_file("${PROJECT_SOURCE_DIR}/docs/examples/services/billing/${file}"
                  "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/service_example/${file}" COPYONLY)
+endforeach()
+foreach(file producer.properties server.properties)
+  configure_file("${PROJECT_SOURCE_DIR}/docs/examples/${file}"
+                 "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/audit_example/${file}" COPYONLY)
 endforeach()
 foreach(file Billing.java billing.go billing.py scenario.toml)
   configure_file(billing/${file} "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/billing/${file}" COPYONLY)

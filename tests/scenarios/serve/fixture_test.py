@@ -161,7 +161,7 @@ class Fixture(ServeTest):
             (self.folder / "assize").write_text(
                 f'#!/bin/sh\nshift\nexec "{PROGRAM}" serve {scenario} "$@"\n')
             (self.folder / "assize").chmod(0o755)
-            own = {"PATH": f"{self.folder}:{os.defpath}", "TMPDIR": self.folder}
+            own = {"PATH": f"{self.folder}:{DEBIAN_GO['PATH']}", "TMPDIR": self.folder}
             return subprocess.run(["go", "test", "-vet=off"], cwd=ROOT / "docs/examples/go",
                                   env=DEBIAN_GO | own, capture_output=True, text=True, check=False)
 

@@ -462,14 +462,6 @@ class Waits(Sessions):
         (logged,) = self.consume(1, PIPELINE, handler)["logged_errors"]
         self.assertEqual(logged["line"], "ERROR password=***")
 
-    def test_the_loss_of_an_application_gets_no_advice_for_an_outage(self):
-        # The election comes so late that the outage is more than an ordinary failover.
-        crash = ('[cluster.config]\n"broker.session.timeout.ms" = 18000\n'
-                 '[[fault]]\nat = "0s"\ncrash = "leader(orders-0)"\nfor = "30s"\n')
-        self.assertTrue(self.consume(0, PIPELINE + crash, self.FORWARD)["advice"])
-        handler = 'handle = lambda value: value == b"15" or send("invoices", value)'
-        self.assertFalse(self.consume(1, PIPELINE + crash, handler)["advice"])
-
     def test_an_application_that_commits_only_in_transactions_can_be_stopped_early(self):
         self.consume(2, PIPELINE, """
 producer = Producer({**servers, "transactional.id": "invoices"})

@@ -35,6 +35,7 @@ include(AssizeJobs)
 include(AssizeWarnings)
 include(AssizeDeterminism)
 include(AssizeProfile)
+include(AssizeCounts)
 include(AssizeUnits)
 include(AssizePrecompile)
 include(AssizeLibrary)
@@ -51,6 +52,10 @@ add_subdirectory(scenarios)
 
 if(ASSIZE_COVERAGE)
   add_subdirectory(tests/coverage)
+endif()
+
+if(ASSIZE_COUNTS STREQUAL "generate")
+  assize_write_counters(assize)
 endif()
 
 if(ASSIZE_PROFILE)

@@ -23,7 +23,7 @@ LIST = ROOT / "cmake/hot_sources.txt"
 # Commands of the program, each with its weight. The swarm reaches most of the model and of the
 # checkers. The seeds differ from those with which we measure the speed.
 TRAINING = {
-    "hunt --runs 600 --seed 5000 --budget 1h --no-shrink": 1.0,
+    "hunt --runs 300 --seed 5000 --budget 1h --no-shrink": 1.0,
     "hunt leader_crash exactly_once_pipeline --runs 40 --seed 5000 --budget 1h": 0.2,
     "serve --port 0 -- sh -c 'seq -f %0100.0f 1000000 | kcat -P -t load -X batch.size=16384"
     " -b $KAFKA_BOOTSTRAP_SERVERS && kcat -C -e -t load -b $KAFKA_BOOTSTRAP_SERVERS'": 0.5,
@@ -31,6 +31,12 @@ TRAINING = {
     "run crash_between_commits": 0.05,
     "run exactly_once_pipeline": 0.1,
     "run stale_replica_elected": 0.05,
+    # A long run, a large cluster, and the commands that read a run folder.
+    "run coordinator_crash --set phases.faults=15m --set producer.0.rate=20": 0.2,
+    "run rolling_restart --set topic.0.partitions=1500 --set producer.0.count=20"
+    " --max-rerun-events 0": 0.2,
+    'run leader_freezes --max-rerun-events 0; "$ASSIZE" timeline out/latest -o run.html;'
+    ' "$ASSIZE" log out/latest; "$ASSIZE" check out/latest/history.jsonl': 0.1,
 }
 # A small hot source must get several samples, or chance decides whether it stays hot.
 SAMPLES_PER_SECOND = 4999

@@ -3,6 +3,7 @@
 
 set(ASSIZE_COUNTS "" CACHE STRING "Whether the build records (generate) or reads (use) the counts")
 
+# -O2 also replaces the level that a target has chosen.
 # Without a folder in their names, functions have the same names in all clones.
 set(options -O2 -mllvm=-static-func-full-module-prefix=false)
 if(ASSIZE_COUNTS STREQUAL "generate")

@@ -214,16 +214,21 @@ bool Run::boot() {
         return false;
     }
     topics_ = std::make_unique<Topics>(*world_, *operator_);
-    const auto is_over = [&] { return topics_->are_topics_ready() || !topics_->errors().empty(); };
-    bool there = false;
     // The limit applies to a wait without progress, because many topics take long.
-    for (std::optional<std::size_t> seen; !there && seen != topics_->progress();) {
-        seen = topics_->progress();
-        there = await(kBootLimit, is_over);
-    }
+    const auto await_topics = [&](auto holds) {
+        for (std::optional<std::size_t> seen; seen != topics_->progress();) {
+            seen = topics_->progress();
+            if (await(kBootLimit, holds)) return true;
+        }
+        return false;
+    };
+    const bool there =
+        await_topics([&] { return topics_->are_topics_ready() || !topics_->errors().empty(); });
     for (const std::string& error : topics_->errors()) give_up(error);
     if (!there && !has_to_stop()) give_up("the topics were not created in time");
     if (!there || !result_.errors.empty()) return false;
+    // If a broker cannot create its logs, the run goes on, and shows the effect.
+    if (!await_topics([&] { return topics_->are_logs_ready(); }) && has_to_stop()) return false;
     operator_->set_quotas();
     if (await(kBootLimit, [&] { return operator_->jobs() == 0; })) return true;
     if (!has_to_stop()) give_up("the quotas were not set in time");

@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kTopicsAtOnce = 100;
 /// Kafka rejects a request that needs 10,000 metadata records.
 constexpr std::int32_t kPartitionsAtOnce = 5'000;
-/// The brokers create the logs of up to this number of partitions early in the warm-up.
+/// The default disk creates the logs of up to this number of partitions early in the warm-up.
 constexpr std::size_t kFewPartitions = 500;
 
 }  // namespace
@@ -109,13 +109,15 @@ bool Topics::has_logs(const model::TopicPartition& partition) const {
            });
 }
 
-bool Topics::are_topics_ready() {
-    if (made_ < world_.plan().topics.size()) return false;
+bool Topics::are_logs_ready() {
     if (partitions_.empty()) partitions_ = world_.partitions();
-    if (partitions_.size() > kFewPartitions && world_.cluster().model_cluster()) {
-        while (with_logs_ < partitions_.size() && has_logs(partitions_[with_logs_])) ++with_logs_;
-        if (with_logs_ < partitions_.size()) return false;
-    }
+    if (partitions_.size() <= kFewPartitions || !world_.cluster().model_cluster()) return true;
+    while (with_logs_ < partitions_.size() && has_logs(partitions_[with_logs_])) ++with_logs_;
+    return with_logs_ == partitions_.size();
+}
+
+bool Topics::are_topics_ready() const {
+    if (made_ < world_.plan().topics.size()) return false;
     return std::ranges::all_of(world_.partitions(), [&](const auto& partition) {
         const auto* state = world_.registration(partition);
         return state && state->leader && state->isr.size() == state->replicas.size();

@@ -17,10 +17,12 @@ public:
     /// simulation runs.
     Topics(World& world, Operator& by);
 
-    /// Returns true if all topics exist, and all their replicas are in sync. For many partitions,
-    /// the brokers must also have created the logs, which takes them seconds.
-    bool are_topics_ready();
-    /// Returns a number that grows until the topics are ready.
+    /// Returns true if all topics exist, and all their replicas are in sync.
+    bool are_topics_ready() const;
+    /// Returns false while simulated brokers are still creating the logs of many partitions.
+    /// Requires: are_topics_ready() has returned true.
+    bool are_logs_ready();
+    /// Returns a number that grows until the logs are ready.
     std::size_t progress() const { return made_ + steps_ + with_logs_; }
     /// Returns the errors of topics that could not be created.
     const std::vector<std::string>& errors() const { return errors_; }
@@ -35,8 +37,8 @@ private:
 
     World& world_;
     std::size_t made_ = 0;
-    std::size_t steps_ = 0;                          // The requests that have added partitions.
-    std::vector<model::TopicPartition> partitions_;  // Empty until all topics exist.
+    std::size_t steps_ = 0;  // The requests that have added partitions.
+    std::vector<model::TopicPartition> partitions_;
     std::size_t with_logs_ = 0;  // The partitions at the start of that list that have their logs.
     std::vector<std::string> errors_;
 };

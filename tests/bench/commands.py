@@ -31,7 +31,14 @@ ROWS = {
     "systematic": ["assize init", f"assize hunt scenario.toml --systematic {HUNT}"],
     "audit": ["assize audit server.properties producer.properties --runs 4 -j1 --budget 1h"],
     "wide": [f"assize run wide.toml {ALONE}"],
-    # Second inputs of the same kinds.
+    # Second inputs of the same kinds. Do not tune the program for them.
+    "swarm_second": [f"assize hunt --seed 770001 --runs 200 {HUNT}"],
+    "hour_second": [f"assize run hour_second.toml {ALONE}"],
+    "leader_crash_second": [f"assize run auto_commit_repeats {ALONE}"],
+    "systematic_second": [f"assize hunt short.toml --systematic {HUNT}"],
+    "audit_second": ["assize audit five.properties producer.properties --runs 4 -j1 --budget 1h"],
+    "wide_second": [f"assize run wide_second.toml {ALONE}"],
+    # The growth with the size of the cluster.
     "topics_200": [f"assize run topics_200.toml {ALONE}"],
     "topics_2000": [f"assize run topics_2000.toml {ALONE}"],
     "partitions_300": [f"assize run partitions_300.toml {ALONE}"],
@@ -82,6 +89,16 @@ FILES = {
     "hour.toml": scenario(3600, more=group() + fault(1800, CRASH, 60)),
     "wide.toml": scenario(30, brokers=12, topics=60, partitions=50, producers=60,
                           more=fault(5, CRASH, 15)),
+    "hour_second.toml": scenario(3000, brokers=4, partitions=6, rate=12,
+                                 more=group() + fault(600, 'pause = "broker-2"', 30)),
+    "wide_second.toml": scenario(40, brokers=9, topics=40, partitions=60, producers=40, rate=15,
+                                 more=fault(10, 'crash = "broker-4"', 20)),
+    "short.toml": scenario(10, partitions=2, rate=15, more=group()),
+    "five.properties": "node.id=1\nprocess.roles=broker,controller\nlog.dirs=/var/lib/kafka\n"
+                       "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093,4@d:9093,5@e:9093\n"
+                       "controller.listener.names=CONTROLLER\nmin.insync.replicas=2\n"
+                       "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\nnum.partitions=2\n"
+                       "default.replication.factor=3\n",
     "busy.toml": scenario(60, rate=1000, more=group() + fault(5, CRASH, 15)),
     **{f"topics_{n}.toml": scenario(5, topics=n, partitions=1, rate=50, more=group(n))
        for n in (200, 2000)},

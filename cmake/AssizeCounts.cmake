@@ -18,9 +18,11 @@ elseif(ASSIZE_COUNTS STREQUAL "use")
        ONLY_IF_DIFFERENT)
   # The path is relative to the build folder, so that clones share their objects in ccache.
   set(ASSIZE_HOT_OPTIONS ${options} -fprofile-use=counts.profdata -Wno-backend-plugin
-      # These shorten the build.
+      # These shorten the first build.
       -fno-vectorize -fno-slp-vectorize -fno-unroll-loops
-      -mllvm=-profile-summary-cutoff-hot=950000)
+      -mllvm=-profile-summary-cutoff-hot=950000
+      -mllvm=-inline-threshold=50 -mllvm=-inlinehint-threshold=100
+      -mllvm=-enable-misched=false -mllvm=-enable-constraint-elimination=false)
 elseif(ASSIZE_COUNTS)
   message(FATAL_ERROR "ASSIZE_COUNTS is '${ASSIZE_COUNTS}', but must be generate or use")
 endif()

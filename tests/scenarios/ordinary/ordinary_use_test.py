@@ -255,7 +255,7 @@ class ManyTopics(OrdinaryTest):
     def test_a_broker_that_cannot_create_its_logs_is_named(self):
         small = 'phases.within = "10s"\ncluster.nodes.broker-3.disk.capacity = "1MiB"\n'
         (self.folder / "own.toml").write_text(small + self.with_topics(1, "partitions = 600"))
-        said = self.assize(VIOLATED, "run", "own.toml", "--max-rerun-events=0").stdout
+        said = self.assize(VIOLATED, "run", "own.toml").stdout
         self.assertIn("broker-3 cannot run, because its disk is full", " ".join(said.split()))
 
     def test_a_topic_that_kafka_rejects_in_a_batch_is_named(self):

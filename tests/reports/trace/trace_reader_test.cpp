@@ -129,7 +129,7 @@ TEST(EventRecorder, keeps_no_part_of_a_run_that_has_too_many_events) {
     sim::Trace trace;
     EventLog log;
     const EventRecorder recorder(trace, log, 2);
-    for (const std::size_t size : {1, 2, 0, 0}) {
+    for (const std::size_t size : {1U, 2U, 0U, 0U}) {
         trace.emit(Instant::origin(), std::nullopt, AllTypes{1, 1, "", true, 1, {}}, {});
         EXPECT_EQ(log.size(), size);
     }

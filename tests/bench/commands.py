@@ -121,15 +121,17 @@ def cost_of(commands: list[str], program: str) -> tuple[float, float]:
             "PATH": f"{folder}/bin:{os.environ['PATH']}", "ASSIZE_PROGRAM": program,
             "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": str(HERE / "python")}
         for command in commands:
-            with subprocess.Popen(shlex.split(command), cwd=folder, env=environment,
-                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as process:
-                output = process.stdout.read().decode(errors="replace")
+            # A child inherits our peak of memory, so a long output must stay in a file.
+            output = Path(folder, "output.txt")
+            with output.open("wb") as file, subprocess.Popen(
+                    shlex.split(command), cwd=folder, env=environment, stdout=file,
+                    stderr=subprocess.STDOUT) as process:
                 _, status, usage = os.wait4(process.pid, 0)
                 process.returncode = os.waitstatus_to_exitcode(status)
             # Only a verdict shows that the command has done its work.
             if process.returncode not in ((0, 1) if command.startswith("assize") else (0,)):
-                print(f"{output}{program}: `{command}` ended with {process.returncode}",
-                      file=sys.stderr)
+                print(f"{output.read_text(errors='replace')}{program}: `{command}` ended with "
+                      f"{process.returncode}", file=sys.stderr)
                 sys.exit(70)
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 

@@ -18,7 +18,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ALONE = "--max-rerun-events 0"
-HUNT = "-j1 --no-shrink --budget 1h"
+HUNT = "-j1 --no-shrink"  # With --budget, random runs would follow the last systematic case.
 LOSS = f"assize run acks_one_loses {ALONE}"
 PRODUCE = "serve --port 0 -- sh -c 'seq -f %0100.0f {} | kcat -P -t t -b $KAFKA_BOOTSTRAP_SERVERS'"
 PYTEST = f"{sys.executable} -B -m pytest -q -p assize.pytest_plugin --basetemp runs"

@@ -18,6 +18,8 @@ PLUGINS = ["core", "dot_layout", "neato_layout", "pango"]
 FONTS = [Path("/usr/share/fonts/truetype/dejavu", name)
          for name in ("DejaVuSans.ttf", "DejaVuSans-Bold.ttf")]
 GLIBC = "libc6"
+# A GCC that is newer than Debian's brings its own copies of these, under the same licence.
+GCC_RUNTIME = {"libgcc_s.so.1": "libgcc-s1", "libstdc++.so.6": "libstdc++6"}
 
 
 def run(*command: str | Path) -> str:
@@ -38,6 +40,8 @@ def owners(files: list[Path]) -> dict[Path, str]:
     found = subprocess.run(["dpkg-query", "--search", *paths], capture_output=True, text=True)
     packages = {path: name for name, path in
                 re.findall(r"^([^: ]+)(?::\w+)?: (?:/usr)?(/.*)$", found.stdout, re.M)}
+    packages = {real[file]: GCC_RUNTIME[file.name] for file in files
+                if file.name in GCC_RUNTIME} | packages
     if unknown := [str(file) for file in files if real[file] not in packages]:
         raise OSError(f"cannot bundle {', '.join(unknown)}: expected files of Debian packages")
     return {file: packages[real[file]] for file in files}
@@ -52,7 +56,8 @@ def copy_licences(packages: list[str], folder: Path):
     sources = run("dpkg-query", "--show", "--showformat",
                   "${Package}: apt-get source ${source:Package}=${source:Version}\n", *packages)
     (folder / "SOURCES").write_text(
-        f"The files in lib/ are those of these packages, with other search paths:\n\n{sources}")
+        f"The files in lib/ are those of these packages, with other search paths:\n\n{sources}\n"
+        "libgcc_s and libstdc++ can come from a newer release of GCC: https://gcc.gnu.org/\n")
 
 
 def bundle(prefix: Path):

@@ -211,6 +211,16 @@ class Causes(OrdinaryTest):
         self.assertNotIn("violates", said)
         self.assertNotIn("another cause", said)
 
+    def test_a_disk_that_is_full_only_until_the_healing_does_not_stay_full(self):
+        verdict = self.verdict(HELD, """
+            cluster.timeouts = "short"
+            topic = [{ name = "t" }]
+            producer = [{ topic = "t", rate = 50, value_bytes = 8000 }]
+            fault = [{ at = "1s", disk_full = "broker-1" }]
+            phases = { faults = "4s" }""")
+        self.assertTrue(self.events("log_directory_failed"))
+        self.assertNotIn("disk-stays-full", json.dumps(verdict))
+
     def test_a_minimum_above_the_number_of_replicas_has_one_value(self):
         said = self.said_about(HELD, """
             topic = [{ name = "t", replication_factor = 2, config."min.insync.replicas" = 3 }]

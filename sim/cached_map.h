@@ -43,7 +43,7 @@ std::uint64_t hash_of_key(const Key& key) {
 
 /// A std::map for a table that is searched for each event, and that grows with the cluster. It
 /// keeps the results of recent searches by their hashes, so most searches do not walk the tree. The
-/// order of iteration is that of the keys, so a hash cannot change a run.
+/// keys decide the order of iteration, so a hash cannot change a run.
 /// Requires: Only one thread uses the map, even if it only reads.
 template <class Key, class Value>
 class CachedMap : std::map<Key, Value, std::less<>> {

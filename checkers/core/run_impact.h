@@ -131,7 +131,7 @@ struct HarmKey {
     auto operator<=>(const HarmKey&) const = default;
 };
 struct Harm {
-    TimeSpan sent;  // From the send of the first such record to that of the last one.
+    TimeSpan sent;  // The period in which these records were sent.
     std::int64_t records = 0;
 };
 using Harms = std::map<HarmKey, Harm>;

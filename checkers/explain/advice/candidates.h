@@ -26,9 +26,9 @@ public:
     bool has(unsigned kinds) const { return (kinds_ & kinds) != 0; }
     /// Returns true if the period overlaps one of `waits`, or if the main effect is no wait.
     bool takes_part(TimeSpan period) const;
-    /// Returns the topics with harmed records, or else those of the waits, or else all topics.
+    /// Returns the topics with harmed records, or else the topics with waits, or else all topics.
     std::vector<const TopicSetup*> topics() const;
-    /// Returns the simulated consumers, without those of the final read.
+    /// Returns the simulated consumers. The consumers of the final read are left out.
     std::vector<const ConsumerSetup*> consumers() const;
 
     /// Ignores a change that has no effect, or whose direction is among the changes already.

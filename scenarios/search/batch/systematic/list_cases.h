@@ -7,8 +7,8 @@
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/scenario.h"
 #include "scenarios/run/runner/outcome.h"
-#include "scenarios/run/runner/workers.h"
 #include "scenarios/search/batch/systematic/cases.h"
+#include "scenarios/search/batch/workers/run_plans.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {

@@ -171,9 +171,12 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
         controller.emplace(fiber.incarnation(), setup_, *quorum_, cpu_, authorizer_.get());
         controller_ = &controller->controller();
         listeners_.add(*controller_);
-        feed_.follow(*controller_);
     }
-    listeners_.add(feed_);
+    // Only a broker empties the queue of the feed.
+    if (setup_.is_broker()) {
+        if (controller) feed_.follow(*controller_);
+        listeners_.add(feed_);
+    }
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_quorum(task); });
     if (controller) {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <optional>
-#include <utility>
 
 #include "sim/time.h"
 
@@ -13,15 +12,22 @@ public:
     /// Adds a piece of work that takes `work` and ends at `end`. After every two seconds of work,
     /// returns the start of that work if the resource was busy for at least 90% of the time.
     std::optional<Instant> add(Duration work, Instant end) {
-        if (work_ == Duration::zero()) start_ = end - work;
+        // Too much idle time starts a new period, so that it cannot hide a later burst.
+        const Duration idle = end - work - start_ - work_;
+        if (work_ == Duration::zero() || idle > kWork / 9) {
+            start_ = end - work;
+            work_ = Duration::zero();
+        }
         work_ += work;
-        if (work_ < Duration::seconds(2)) [[likely]]
+        if (work_ < kWork) [[likely]]
             return std::nullopt;
-        const Duration busy = std::exchange(work_, Duration::zero());
-        return busy * 10 >= (end - start_) * 9 ? std::optional(start_) : std::nullopt;
+        work_ = Duration::zero();
+        return start_;
     }
 
 private:
+    static constexpr Duration kWork = Duration::seconds(2);
+
     Instant start_ = Instant::origin();
     Duration work_ = Duration::zero();
 };

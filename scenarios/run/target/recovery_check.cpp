@@ -134,14 +134,10 @@ bool RecoveryCheck::is_all_readable() const {
 const model::replication::Partition* RecoveryCheck::leader_of(
     const model::TopicPartition& partition) const {
     const auto* state = world_.registration(partition);
-    if (!world_.cluster().model_cluster() || !state || !state->leader) return nullptr;
-    const auto* node = world_.model_cluster().view(world_.name_of(*state->leader));
-    if (!node || !node->running_broker()) return nullptr;
-    const auto found =
-        node->running_broker()->replicas().find(partition.topic, partition.partition);
-    const bool leads = found && (*found)->log() && (*found)->is_leader() &&
-                       (*found)->leader_epoch() == state->leader_epoch;
-    return leads ? found->get() : nullptr;
+    if (!state || !state->leader) return nullptr;
+    const auto* found = world_.replica_with_log(*state->leader, partition);
+    const bool leads = found && found->is_leader() && found->leader_epoch() == state->leader_epoch;
+    return leads ? found : nullptr;
 }
 
 std::optional<model::BrokerId> RecoveryCheck::stalled_follower(

@@ -9,10 +9,6 @@
 #include "model/events.h"
 #include "scenarios/run/target/world.h"
 
-namespace assize::model::replication {
-class Partition;
-}
-
 namespace assize::scenarios {
 
 /// Checks whether the cluster has recovered after healing.

@@ -4,9 +4,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <set>
 
-#include "model/broker/broker.h"
+#include "model/metadata/admin_rules.h"
 
 namespace assize::scenarios {
 
@@ -42,13 +41,13 @@ void Topics::create_in_batches(sim::Fiber& fiber, model::client::Admin& admin,
     while (!plans.empty()) {
         std::vector<model::client::NewTopic> batch;
         std::int64_t records = 0;
-        std::set<std::string> names;
         for (const TopicPlan& plan : plans) {
             records += 1 + plan.partitions + std::ssize(plan.config);
             // Kafka notices only in separate requests that names such as a.b and a_b collide.
-            std::string name = plan.name;
-            std::ranges::replace(name, '.', '_');
-            if (records > kPartitionsAtOnce || !names.insert(name).second) break;
+            const auto collides = [&](const model::client::NewTopic& each) {
+                return model::metadata::names_collide(each.name, plan.name);
+            };
+            if (records > kPartitionsAtOnce || std::ranges::any_of(batch, collides)) break;
             batch.push_back(new_topic(plan));
         }
         std::vector<std::string> created;
@@ -102,10 +101,7 @@ model::client::AdminResult<void> Topics::create_in_steps(sim::Fiber& fiber,
 bool Topics::has_logs(const model::TopicPartition& partition) const {
     const auto* state = world_.registration(partition);
     return state && std::ranges::all_of(state->replicas, [&](model::BrokerId broker) {
-               const auto* node = world_.model_cluster().view(world_.name_of(broker));
-               if (!node || !node->running_broker()) return false;
-               const auto replica = node->running_broker()->replicas().find(partition);
-               return replica && (*replica)->log();
+               return world_.replica_with_log(broker, partition) != nullptr;
            });
 }
 

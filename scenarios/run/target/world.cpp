@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "model/broker/broker.h"
 #include "model/broker/listeners.h"
 #include "model/coordinator/java_text.h"
 #include "model/metadata/topic_name.h"
@@ -290,6 +291,14 @@ const model::metadata::PartitionRegistration* World::registration(
     const model::TopicPartition& partition) const {
     const auto* image = cluster_->image();
     return image ? image->topics.find(partition) : nullptr;
+}
+
+const model::replication::Partition* World::replica_with_log(
+    model::BrokerId broker, const model::TopicPartition& partition) const {
+    const auto* node = cluster_->model_cluster() ? model_cluster().view(name_of(broker)) : nullptr;
+    if (!node || !node->running_broker()) return nullptr;
+    const auto found = node->running_broker()->replicas().find(partition);
+    return found && (*found)->log() ? found->get() : nullptr;
 }
 
 }  // namespace assize::scenarios

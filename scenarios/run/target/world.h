@@ -20,6 +20,10 @@
 #include "sim/process.h"
 #include "sim/simulation.h"
 
+namespace assize::model::replication {
+class Partition;
+}
+
 namespace assize::scenarios {
 
 class ExternalClients;
@@ -146,6 +150,9 @@ public:
     /// available.
     const model::metadata::PartitionRegistration* registration(
         const model::TopicPartition& partition) const;
+    /// Returns null unless the broker is simulated, runs, and has a log of the partition.
+    const model::replication::Partition* replica_with_log(
+        model::BrokerId broker, const model::TopicPartition& partition) const;
     /// Returns the partitions that currently exist. If an admin action creates, deletes or extends
     /// a topic, its partitions come from the active controller. The partitions of all other topics
     /// come from the plan. In a run with real clients, any topic may change, so the active

@@ -233,8 +233,10 @@ std::vector<Lead> leads_of(const Verdict& verdict) {
 }
 
 Lead lead_of(const Verdict& verdict) {
-    const std::vector<Lead> all = leads_of(verdict);
-    return all.empty() ? Lead() : all.front();
+    for (const auto find : leads::kTable) {
+        if (auto lead = find(verdict)) return std::move(*lead);
+    }
+    return {};
 }
 
 const ClientOutage* longest_outage(const RunImpact& run_impact) {

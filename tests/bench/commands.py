@@ -109,7 +109,7 @@ FILES = {
 }
 
 
-def cost_of(commands: list[str], program: str) -> tuple[float, float]:
+def cost_of(commands: list[str], program: str, codes=(0, 1)) -> tuple[float, float]:
     """Returns the CPU seconds of the last command, and the MiB of its largest process."""
     with tempfile.TemporaryDirectory() as folder:
         for name, text in FILES.items():
@@ -129,7 +129,7 @@ def cost_of(commands: list[str], program: str) -> tuple[float, float]:
                 _, status, usage = os.wait4(process.pid, 0)
                 process.returncode = os.waitstatus_to_exitcode(status)
             # Only a verdict shows that the command has done its work.
-            if process.returncode not in ((0, 1) if command.startswith("assize") else (0,)):
+            if process.returncode not in (codes if command.startswith("assize") else (0,)):
                 print(f"{output.read_text(errors='replace')}{program}: `{command}` ended with "
                       f"{process.returncode}", file=sys.stderr)
                 sys.exit(70)
@@ -146,25 +146,42 @@ def figures_of(commands: list[str], options) -> dict:
     return figures
 
 
+def figures_of_library(options) -> dict:
+    """Runs each scenario once. A median does not need the end of the long runs."""
+    programs = [options.before, options.program] if options.before else [options.program]
+    listing = subprocess.check_output([programs[0], "list", "scenarios", "--json"])
+    names = [each["name"] for each in json.loads(listing)["scenarios"]
+             if each["subject"] != "on_kafka"]
+    costs = [[cost_of([f"assize run {name} --max-wall 3s"], each, codes=(0, 1, 2))
+              for each in programs] for name in names]
+    medians = [statistics.median(cpu for cpu, _ in column) for column in zip(*costs)]
+    figures = {"cpu_s": medians[-1], "rss_mib": statistics.median(each[-1][1] for each in costs)}
+    if options.before:
+        figures["cpu_to_before"] = medians[1] / medians[0]
+    return figures
+
+
 def main():
+    names = [*ROWS, "library"]
     parser = argparse.ArgumentParser(prog="./assize bench commands", description=__doc__)
     parser.error = lambda message: parser.exit(64, f"assize: {message}\n")
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--before", type=os.path.abspath, metavar="PROGRAM")
     parser.add_argument("--pairs", type=int, default=3)
-    parser.add_argument("--only", type=lambda text: text.split(","), default=list(ROWS))
+    parser.add_argument("--only", type=lambda text: text.split(","), default=names)
     parser.add_argument("--json", action="store_true")
     options = parser.parse_args()
     if options.pairs < 1:
         parser.error("--pairs is a number from 1")
-    if not set(options.only) <= set(ROWS):
-        parser.error(f"the rows of --only are {', '.join(ROWS)}")
+    if not set(options.only) <= set(names):
+        parser.error(f"the rows of --only are {', '.join(names)}")
     if options.before and not os.access(options.before, os.X_OK):
         parser.error(f"--before is {options.before}, which is not a program")
 
     figures = {}
     for name in options.only:
-        row = figures[name] = figures_of(ROWS[name], options)
+        row = figures[name] = (figures_of(ROWS[name], options) if name in ROWS
+                               else figures_of_library(options))
         if not options.json:
             ratio = f"{row['cpu_to_before']:8.2f} of before" if options.before else ""
             print(f"{name:<20}{row['cpu_s']:8.2f} s{row['rss_mib']:7.0f} MiB{ratio}", flush=True)

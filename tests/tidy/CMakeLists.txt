@@ -9,6 +9,16 @@ if(CMAKE_EXPORT_COMPILE_COMMANDS)
   set_tests_properties(lint PROPERTIES PROCESSORS 2)
 endif()
 
+# Adds a long check as `count` tests, so that each one fits into a part that CI runs. The script
+# gets `input`, the number of its test, `count`, and the further arguments.
+function(assize_divided_check name script count input)
+  foreach(number RANGE 1 ${count})
+    assize_script_test(${name}_${number} SCRIPT ${script} LABEL house_slow
+                       ARGUMENTS "${input}" ${number} ${count} ${ARGN})
+    set_tests_properties(${name}_${number} PROPERTIES PROCESSORS 2)
+  endforeach()
+endfunction()
+
 # All headers of the libraries. Also the sources of sim/, which is the base of all others.
 assize_files(sim_sources .cpp ../../sim)
 set(alone "$<JOIN:${sim_sources},\n>\n")
@@ -21,20 +31,12 @@ assize_files(scenario_headers .h ../../scenarios)
 list(JOIN scenario_headers "\n" scenario_headers)
 string(APPEND alone "${scenario_headers}\n")
 file(GENERATE OUTPUT alone.txt CONTENT "${alone}")
-assize_script_test(
-  headers_compile_alone SCRIPT headers.py LABEL house_slow ARGUMENTS
-  "${CMAKE_CURRENT_BINARY_DIR}/alone.txt" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
-set_tests_properties(headers_compile_alone PROPERTIES TIMEOUT 1800 PROCESSORS 2)
+assize_divided_check(headers_compile_alone headers.py 5 "${CMAKE_CURRENT_BINARY_DIR}/alone.txt"
+                     "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 assize_script_test(headers_check_finds_missing_includes SCRIPT headers_test.py LABEL house)
 
 if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS AND CMAKE_EXPORT_COMPILE_COMMANDS)
   assize_label_needs(house_slow assize)
-  foreach(folder IN ITEMS model checkers reports scenarios)
-    assize_script_test(sources_of_${folder}_compile_alone SCRIPT sources.py LABEL house_slow
-                       ARGUMENTS "${PROJECT_BINARY_DIR}" ${folder}/)
-    set_tests_properties(sources_of_${folder}_compile_alone PROPERTIES PROCESSORS 2)
-  endforeach()
-  assize_script_test(evaluation_order SCRIPT evaluation_order.py LABEL house_slow
-                     ARGUMENTS "${PROJECT_BINARY_DIR}")
-  set_tests_properties(evaluation_order PROPERTIES PROCESSORS 2)
+  assize_divided_check(sources_compile_alone sources.py 8 "${PROJECT_BINARY_DIR}")
+  assize_divided_check(evaluation_order evaluation_order.py 3 "${PROJECT_BINARY_DIR}")
 endif()

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Fails if the program has an expression that evaluation_order.query describes.
 
-    tests/tidy/evaluation_order.py BUILD
+    tests/tidy/evaluation_order.py BUILD K N      checks every Nth unit, starting with the Kth
 """
 
 import json
@@ -31,14 +31,14 @@ def mistakes(*arguments: str) -> set[str]:
             re.findall(r'^(.*): note: "(two draws|use and move)"', output, re.MULTILINE)}
 
 
-def main(build: str) -> int:
+def main(build: str, part: str, parts: str) -> int:
     with tempfile.NamedTemporaryFile(suffix=".cpp") as planted:
         Path(planted.name).write_text(PLANTED)
         if len(mistakes(planted.name, "--")) != 2:
             sys.exit("the query does not find the two planted mistakes")
     units = [unit["file"] for unit in json.loads(Path(build, "compile_commands.json").read_text())
              if re.search(r"/assize_(sim|native|model|checkers|reports|scenarios|tools)\.dir/units",
-                          unit["command"])]
+                          unit["command"])][int(part) - 1::int(parts)]
     with ThreadPoolExecutor(build_jobs()) as pool:
         found = set().union(*pool.map(lambda unit: mistakes("-p", build, unit), units))
     print(*sorted(found), f"{len(units)} units, {len(found)} mistakes", sep="\n")
@@ -46,4 +46,4 @@ def main(build: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1]))
+    sys.exit(main(*sys.argv[1:]))

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Fails if a file does not compile alone, which a unity build cannot notice.
 
-    tests/tidy/headers.py LIST FOLDER...
+    tests/tidy/headers.py LIST K N FOLDER...
 
-LIST has one path a line, and the FOLDERs are searched for includes.
+LIST has one path a line, of which the Kth of N parts is checked. The FOLDERs are searched for
+includes.
 
 Most of the time would go into parsing the same includes again. So each file starts from the
 precompiled form of one header that it includes itself, and sees no more than it would alone.
@@ -95,8 +96,11 @@ def errors_of(files: list[Path], folders: list[Path]) -> list[str]:
     return [error for error in errors if error]
 
 
-def main(listing: str, *folders: str) -> int:
+def main(listing: str, part: str, parts: str, *folders: str) -> int:
     files = [Path(line) for line in Path(listing).read_text(encoding="utf-8").splitlines()]
+    # Neighbours stay together, because they share most of their includes.
+    files = [file for number, file in enumerate(files)
+             if number * int(parts) // len(files) == int(part) - 1]
     errors = errors_of(files, [Path(folder) for folder in folders])
     print(*errors, f"{len(files)} files, {len(errors)} do not compile alone", sep="\n")
     return 1 if errors or not files else 0

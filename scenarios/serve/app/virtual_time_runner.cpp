@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -162,6 +163,7 @@ sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy,
         .home_of_user = home ? home : "/",
         .standard_output = spec.standard_output,
         .moved_port = spec.moved_port,
+        .texts = {{supervisor::kListOfProcessors, "0\n"}},
         .shown_program = program_of(spec.words)};
     if (!spec.own_folder.empty()) started.sandbox.mounts["service"] = spec.own_folder;
     started.result.reset();
@@ -233,10 +235,15 @@ std::vector<std::string> VirtualTimeRunner::obstacles() const {
 }
 
 std::vector<std::string> VirtualTimeRunner::notes() const {
-    return sim::collect<std::string>(machine_->tracer.datagram_targets, [](const auto& each) {
+    auto all = sim::collect<std::string>(machine_->tracer.datagram_targets, [](const auto& each) {
         return "COMMAND sent UDP packets to " + each +
                ", which reach no other program in virtual time";
     });
+    for (const auto& [program, calls] : machine_->tracer.probes) {
+        all.push_back(fmt::format("{} had to do without these system calls in virtual time: {}",
+                                  program, fmt::join(calls, ", ")));
+    }
+    return all;
 }
 
 }  // namespace assize::scenarios::serve

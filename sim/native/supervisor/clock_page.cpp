@@ -25,6 +25,7 @@ struct ClockPage {
     std::int32_t reads_left = 2000;
     char null_device[12] = "/dev/null";
     char mount_table[16] = "/srv/.mounts";
+    char list_of_processors[12] = "/srv/.cpus";
 };
 static_assert(kClockPage + std::int64_t{sizeof(ClockPage)} <= kSpareMemory &&
               kSpareMemory + kBytesOfSpareMemory == kOwnVdso);
@@ -75,6 +76,10 @@ std::int64_t address_of_null_device() {
 
 std::int64_t address_of_mount_table() {
     return kClockPage + std::int64_t{offsetof(ClockPage, mount_table)};
+}
+
+std::int64_t address_of_list_of_processors() {
+    return kClockPage + std::int64_t{offsetof(ClockPage, list_of_processors)};
 }
 
 timespec to_timespec(sim::Duration time) {

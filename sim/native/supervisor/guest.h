@@ -52,6 +52,7 @@ struct FutexWaiter {
     Thread* thread;
     std::int64_t address;
     std::uint32_t expected;
+    std::uint32_t bits;  // A wake-up must have one of them.
 };
 
 /// A descriptor that the supervisor makes readable. See calls/timers.h.

@@ -24,6 +24,7 @@
 
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/native/os/subprocess.h"
+#include "sim/native/supervisor/image_format.h"
 #include "sim/native/supervisor/linux_calls.h"
 #include "sim/native/supervisor/tracee.h"
 
@@ -92,6 +93,12 @@ std::vector<sock_filter> filter_of_calls(const Sandbox& sandbox) {
                                   {BPF_JMP | BPF_JEQ, 1, 0, AUDIT_ARCH_X86_64},
                                   {BPF_RET, 0, 0, SECCOMP_RET_KILL_PROCESS},
                                   {BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, nr)}};
+    code.insert(code.end(), {{BPF_JMP | BPF_JEQ, 0, 5, call_number::kFcntl},
+                             {BPF_LD | BPF_W | BPF_ABS, 0, 0, offsetof(seccomp_data, args[1])},
+                             {BPF_JMP | BPF_JEQ, 2, 0, F_SETLKW},
+                             {BPF_JMP | BPF_JEQ, 1, 0, F_OFD_SETLKW},
+                             {BPF_RET, 0, 0, SECCOMP_RET_ALLOW},
+                             {BPF_RET, 0, 0, SECCOMP_RET_TRACE}});
     for (const auto& [number, call] : linux_calls()) {
         if (!call.is_harmless) continue;
         code.push_back({BPF_JMP | BPF_JEQ, 0, 1, static_cast<std::uint32_t>(number)});

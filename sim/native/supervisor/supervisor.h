@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 
@@ -58,6 +59,8 @@ public:
     os::CallLog calls;
     /// Sentences about everything that a program tried and that the supervisor does not support.
     std::set<std::string> unsupported;
+    /// The optional system calls that have failed (see LinuxCall), by the name of the program.
+    std::map<std::string, std::set<std::string>> probes;
     /// The addresses and host names that a program tried to reach, and that no program serves.
     std::set<std::string> outside;
     std::set<std::string> datagram_targets;  // The addresses to which a program sent UDP packets.

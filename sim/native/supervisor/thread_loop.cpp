@@ -221,7 +221,9 @@ int ThreadLoop::on_signal() {
     if (const int error = tracee_.take_error(); error != 0 && error != EFAULT)
         on_failed_access(error);
     const int signal = tracee_.signal();
-    if (signal < SIGSTOP || signal > SIGTTOU) return signal;
+    const bool stops_process = signal >= SIGSTOP && signal <= SIGTTOU &&
+                               Call(fiber_, guest_, thread_).has_default_action(signal);
+    if (!stops_process) return signal;
     guest_.report(fmt::format("got SIG{}, which was ignored", sigabbrev_np(signal)));
     return 0;
 }

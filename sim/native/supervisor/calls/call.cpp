@@ -26,6 +26,11 @@ std::uint64_t signals_in(const std::string& status, std::string_view field) {
     return std::strtoull(status_field(status, field).c_str(), nullptr, 16);
 }
 
+CallResult note_probe(Call& call) {
+    call.guest.supervisor.probes[call.guest.name].emplace(row_of_call(call.number()).name);
+    return -ENOSYS;
+}
+
 const std::map<std::int64_t, CallRow>& call_table() {
     static const auto kTable = [] {
         std::map<std::int64_t, CallRow> table;
@@ -90,6 +95,11 @@ void Call::set_result(std::int64_t result) {
 std::uint64_t Call::pending_signals() const {
     const std::string status = os::read_whole_file(memory.proc("status")).value_or("");
     return signals_in(status, "SigPnd") | signals_in(status, "ShdPnd");
+}
+
+bool Call::has_default_action(int signal) const {
+    const std::string status = os::read_whole_file(memory.proc("status")).value_or("");
+    return ((signals_in(status, "SigCgt") | signals_in(status, "SigIgn")) >> (signal - 1) & 1) == 0;
 }
 
 // A stopped thread takes no signal, so the supervisor has to look for pending ones.
@@ -160,8 +170,8 @@ bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
 CallRow row_of_call(std::int64_t number) {
     if (const CallRow* row = sim::lookup(call_table(), number)) return *row;
     const LinuxCall* known = sim::lookup(linux_calls(), number);
-    return {static_cast<int>(number), known ? known->name : "unknown",
-            known ? reject_call : pretend_missing};
+    if (!known) return {static_cast<int>(number), "unknown", pretend_missing};
+    return {static_cast<int>(number), known->name, known->is_optional ? note_probe : reject_call};
 }
 
 CallResult pretend_missing(Call&) {

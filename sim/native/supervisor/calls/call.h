@@ -62,6 +62,8 @@ public:
 
     /// Returns the signals that are pending for the thread, in the form of a signal mask.
     std::uint64_t pending_signals() const;
+    /// Returns true unless the program handles or ignores the signal.
+    bool has_default_action(int signal) const;
 
     sim::Fiber& fiber;
     Guest& guest;

@@ -12,6 +12,7 @@
 #include <fstream>
 #include <map>
 
+#include "sim/containers.h"
 #include "sim/disk/disk.h"
 #include "sim/host.h"
 #include "sim/native/supervisor/calls/mirrored_file.h"
@@ -81,11 +82,20 @@ bool reveals_machine(std::string_view path) {
     return path.starts_with("/proc/") || path.starts_with("/sys/");
 }
 
+bool lists_processors(std::string_view path) {
+    constexpr std::string_view kLists[] = {"/sys/devices/system/cpu/online",
+                                           "/sys/devices/system/cpu/possible",
+                                           "/sys/devices/system/cpu/present"};
+    return sim::contains(kLists, path);
+}
+
 /// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
 CallResult open_file(Call& call, std::size_t name, std::int64_t flags) {
     call.written = call.memory.read_text(call[name]);
     // Without this table, Java cannot tell how much space a folder has.
     if (call.written == "/proc/mounts") return call.execute({{name, address_of_mount_table()}});
+    if (lists_processors(call.written) && call.guest.sandbox.texts.contains(kListOfProcessors))
+        return call.execute({{name, address_of_list_of_processors()}});
     // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
     // collection starts.
     if (reveals_machine(call.written)) return call.execute({{name, address_of_null_device()}});

@@ -7,6 +7,7 @@
 #include <sys/uio.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <climits>
 
@@ -58,6 +59,26 @@ bool can_block(const OpenFile& file, const Transfer& transfer) {
            (transfer.flags & MSG_DONTWAIT) == 0;
 }
 
+bool is_blocking(const OpenFile& file) {
+    return (fcntl(file.copy.get(), F_GETFL) & O_NONBLOCK) == 0;
+}
+
+template <class Action>
+std::int64_t without_blocking(const OpenFile& file, Action action) {
+    const int flags = fcntl(file.copy.get(), F_GETFL);
+    fcntl(file.copy.get(), F_SETFL, flags | O_NONBLOCK);
+    const std::int64_t result = action();
+    fcntl(file.copy.get(), F_SETFL, flags);
+    return result;
+}
+
+/// Waits in the middle of a transfer. Returns false after a signal, a timeout or an error.
+bool can_go_on(Call& call, const OpenFile& file, short events) {
+    pollfd state{file.copy.get(), events, 0};
+    return call.await_descriptor(file.copy, events) && call.memory.id() != 0 &&
+           poll(&state, 1, 0) > 0 && (state.revents & POLLERR) == 0;
+}
+
 std::int64_t position_of(const OpenFile& file, std::int64_t offset) {
     return offset >= 0 ? offset : lseek(file.copy.get(), 0, SEEK_CUR);
 }
@@ -90,16 +111,57 @@ CallResult read_from(Call& call, const Transfer& transfer) {
     return rehearse_read(call, file, transfer.offset, size);
 }
 
-/// Departs: A blocking write returns as soon as the pipe or socket is full, as it does after a
-/// signal.
+/// Handles recvfrom() and recvmsg(), whose flags are in the argument `index`. With MSG_WAITALL, the
+/// kernel reads what has arrived, and the supervisor fills the rest of the buffers.
+CallResult receive(Call& call, std::size_t index, std::vector<Buffer> (*buffers_of)(const Call&)) {
+    const std::int64_t flags = call[index];
+    const CallResult waited = read_from(call, {{}, -1, flags});
+    if (waited || (flags & (MSG_WAITALL | MSG_PEEK | MSG_DONTWAIT)) != MSG_WAITALL) return waited;
+    const OpenFile file(call, call[0]);
+    int type = 0;
+    socklen_t size = sizeof type;
+    getsockopt(file.copy.get(), SOL_SOCKET, SO_TYPE, &type, &size);
+    if (type != SOCK_STREAM || !is_blocking(file)) return kExecute;
+    std::int64_t done = call.execute({{index, flags & ~MSG_WAITALL}}), end = 0;
+    if (done <= 0) return done;
+    std::array<char, 16 * 1024> bytes{};
+    for (const Buffer& each : buffers_of(call)) {
+        for (end += each.size; done < end;) {
+            if (!can_go_on(call, file, POLLIN)) return done;
+            const auto most = static_cast<std::size_t>(std::min(end - done, std::ssize(bytes)));
+            const std::int64_t more = recv(file.copy.get(), bytes.data(), most, MSG_DONTWAIT);
+            if (more <= 0) return done;
+            call.memory.write_bytes(each.address + each.size - (end - done),
+                                    {bytes.data(), static_cast<std::size_t>(more)});
+            done += more;
+        }
+    }
+    return done;
+}
+
+/// Describes a call of preadv2() or pwritev2().
+Transfer transfer_with_flags(const Call& call) {
+    return {buffers_at(call, call[1], call[2]), call[3],
+            (call[5] & RWF_NOWAIT) != 0 ? MSG_DONTWAIT : 0};
+}
+
+/// Linux ends a blocking write only when all bytes are written, so the supervisor adds the rest.
 CallResult write_to_stream(Call& call, const OpenFile& file) {
-    const int flags = fcntl(file.copy.get(), F_GETFL);
-    if ((flags & O_NONBLOCK) != 0) return kExecute;
+    if (!is_blocking(file)) return kExecute;
     if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
-    fcntl(file.copy.get(), F_SETFL, flags | O_NONBLOCK);
-    const std::int64_t result = call.execute();
-    fcntl(file.copy.get(), F_SETFL, flags);
-    return result == -EAGAIN ? call.repeat() : result;
+    std::int64_t done = without_blocking(file, [&] { return call.execute(); });
+    if (done == -EAGAIN) return call.repeat();
+    while (done > 0 && done < std::ssize(call.written) && can_go_on(call, file, POLLOUT)) {
+        const auto rest = std::string_view(call.written).substr(static_cast<std::size_t>(done));
+        const std::int64_t more = without_blocking(file, [&] {
+            return S_ISSOCK(file.status.st_mode)
+                       ? send(file.copy.get(), rest.data(), rest.size(), MSG_NOSIGNAL)
+                       : write(file.copy.get(), rest.data(), rest.size());
+        });
+        if (more <= 0) break;
+        done += more;
+    }
+    return done;
 }
 
 CallResult write_to(Call& call, const Transfer& transfer) {
@@ -148,12 +210,14 @@ std::vector<CallRow> transfer_calls() {
         {17, "pread64", [](C c) { return read_from(c, {one_buffer(c), c[3]}); }},
         {19, "readv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2])}); }},
         {295, "preadv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
-        {45, "recvfrom", [](C c) { return read_from(c, {{}, -1, c[3]}); }},
-        {47, "recvmsg", [](C c) { return read_from(c, {{}, -1, c[2]}); }},
+        {327, "preadv2", [](C c) { return read_from(c, transfer_with_flags(c)); }},
+        {45, "recvfrom", [](C c) { return receive(c, 3, one_buffer); }},
+        {47, "recvmsg", [](C c) { return receive(c, 2, buffers_of_message); }},
         {1, "write", [](C c) { return write_to(c, {one_buffer(c)}); }},
         {18, "pwrite64", [](C c) { return write_to(c, {one_buffer(c), c[3]}); }},
         {20, "writev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2])}); }},
         {296, "pwritev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
+        {328, "pwritev2", [](C c) { return write_to(c, transfer_with_flags(c)); }},
         {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3], c[4]}); }},
         {46, "sendmsg", send_message},
         {40, "sendfile", send_file},

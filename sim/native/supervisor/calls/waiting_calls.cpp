@@ -1,5 +1,6 @@
 // The system calls that wait for a time, a futex, or several descriptors.
 
+#include <fcntl.h>
 #include <linux/futex.h>
 #include <sys/file.h>
 #include <sys/select.h>
@@ -53,12 +54,18 @@ CallResult sleep_on_clock(Call& call) {
     return sleep_until(call, deadline_at(call, call[2], call.as_int(0)));
 }
 
+std::uint32_t bits_of_futex(const Call& call) {
+    const int command = call.as_int(1) & FUTEX_CMD_MASK;
+    const bool has_bits = command == FUTEX_WAIT_BITSET || command == FUTEX_WAKE_BITSET;
+    return has_bits ? static_cast<std::uint32_t>(call[5]) : FUTEX_BITSET_MATCH_ANY;
+}
+
 CallResult wait_on_futex(Call& call, sim::Deadline deadline) {
     const auto expected = static_cast<std::uint32_t>(call[2]);
     if (call.memory.read<std::uint32_t>(call[0]) != expected) return -EAGAIN;
     std::vector<FutexWaiter>& waiters = call.thread.process.futex_waiters;
     const auto is_own = [&](const FutexWaiter& each) { return each.thread == &call.thread; };
-    waiters.push_back({&call.thread, call[0], expected});
+    waiters.push_back({&call.thread, call[0], expected, bits_of_futex(call)});
     const sim::ScopeExit at_end([&] { std::erase_if(waiters, is_own); });
     const Waited waited =
         call.wait(deadline, [&] { return std::ranges::none_of(waiters, is_own); });
@@ -77,7 +84,8 @@ void let_waiters_run(Call& call) {
 CallResult wake_futex(Call& call, int most) {
     int woken = 0;
     std::erase_if(call.thread.process.futex_waiters, [&](const FutexWaiter& each) {
-        if (each.address != call[0] || woken >= most) return false;
+        if (each.address != call[0] || (each.bits & bits_of_futex(call)) == 0 || woken >= most)
+            return false;
         each.thread->woken.notify_all();
         return ++woken > 0;
     });
@@ -89,8 +97,7 @@ CallResult wake_futex(Call& call, int most) {
     return woken;
 }
 
-// A program must expect spurious wake-ups. Bit sets are therefore ignored, and a requeue simply
-// wakes all waiters.
+// A program must expect spurious wake-ups, so a requeue simply wakes all waiters.
 CallResult use_futex(Call& call) {
     const int clock = (call[1] & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     switch (call.as_int(1) & FUTEX_CMD_MASK) {
@@ -176,17 +183,29 @@ CallResult take_signal(Call& call) {
     return waited == Waited::kReady ? kExecute : waited == Waited::kTimedOut ? -EAGAIN : -EINTR;
 }
 
-/// Departs: A thread that waits gets the lock up to 10 ms late, because close() can release a lock
-/// without a stop.
+/// Departs: A thread that waits gets a file's lock up to this time late, because close() can
+/// release a lock without a stop.
+constexpr sim::Duration kBetweenTriesOfLock = sim::Duration::milliseconds(10);
+
 CallResult lock_file(Call& call) {
     const os::OwnedDescriptor file = call.duplicate(call[0]);
     while (flock(file.get(), call.as_int(1) | LOCK_NB) != 0) {
         if (errno != EWOULDBLOCK || (call[1] & LOCK_NB) != 0) return -errno;
         // After a signal, the real call does not block either.
-        if (sleep_until(call, call.fiber.after(sim::Duration::milliseconds(10))) != 0)
-            return kExecute;
+        if (sleep_until(call, call.fiber.after(kBetweenTriesOfLock)) != 0) return kExecute;
     }
     return 0;
+}
+
+/// The filter traps only the two commands of fcntl() that wait. Such a lock can belong to the
+/// process, so the thread itself must try to take it.
+CallResult lock_range(Call& call) {
+    constexpr std::int64_t kRestartUnlessHandled = -512;  // The kernel's ERESTARTSYS.
+    const int result =
+        static_cast<int>(call.execute({{1, call.as_int(1) == F_SETLKW ? F_SETLK : F_OFD_SETLK}}));
+    if (result != -EAGAIN && result != -EACCES) return result;
+    const bool has_slept = sleep_until(call, call.fiber.after(kBetweenTriesOfLock)) == 0;
+    return has_slept ? call.repeat() : kRestartUnlessHandled;
 }
 
 }  // namespace
@@ -210,6 +229,7 @@ std::vector<CallRow> waiting_calls() {
         {130, "rt_sigsuspend", [](C c) { return wait_for_signal(c, c[0]); }},
         {128, "rt_sigtimedwait", take_signal},
         {73, "flock", lock_file},
+        {72, "fcntl", lock_range},
     };
     // clang-format on
 }

@@ -204,4 +204,77 @@ def starts_32_bit_program():
         print("no support")
 
 
+def handles_job_control():
+    for each in signal.SIGTSTP, signal.SIGTTIN, signal.SIGTTOU:
+        signal.signal(each, lambda number, _: print(signal.Signals(number).name))
+        signal.pthread_kill(threading.get_ident(), each)
+
+
+def probes():
+    print(LIBC.syscall(206, 1, ctypes.byref(ctypes.c_ulong())), errno.errorcode[ctypes.get_errno()])
+
+
+def transfers_everything():
+    """Blocking calls move all their bytes, unless the other end is closed."""
+    data = random.randbytes(1_000_000)
+    def slowly(read, parts):
+        while part := read(50_000):
+            parts.append(part)
+            time.sleep(1)
+    reader, writer = os.pipe()
+    thread = threading.Thread(target=slowly, args=[lambda size: os.read(reader, size), got := []])
+    thread.start()
+    print(os.writev(writer, [data[:300_000], data[300_000:]]))
+    os.close(writer), thread.join()
+    print(b"".join(got) == data)
+
+    one, other = socket.socketpair()
+    threading.Thread(target=lambda: (print(one.send(data)), time.sleep(5), one.send(b"end"),
+                                     one.close())).start()
+    first, second = bytearray(400_000), bytearray(599_990)
+    size = other.recvmsg_into([first, second], 0, socket.MSG_WAITALL)[0]
+    print(first + second + other.recv(99, socket.MSG_WAITALL) == data + b"end", size)
+
+    reader, writer = os.pipe()
+    threading.Timer(1, os.close, [reader]).start()
+    print(os.write(writer, data))
+
+
+def uses_offsets():
+    file = os.open("file", os.O_RDWR | os.O_CREAT)
+    os.pwritev(file, [b"ab", b"cd"], 2, os.RWF_DSYNC)
+    print(os.preadv(file, [read := bytearray(3)], 3), read.decode())
+
+
+def locks_a_range():
+    first = open("lock", "w")
+    fcntl.lockf(first, fcntl.LOCK_EX)
+    if os.fork() == 0:
+        signal.signal(signal.SIGALRM, signal.default_int_handler)
+        signal.alarm(2)
+        try:
+            fcntl.lockf(second := open("lock", "w"), fcntl.LOCK_EX)
+        except KeyboardInterrupt:
+            say("interrupted")
+        fcntl.lockf(second, fcntl.LOCK_EX)
+        say("locked")
+        os._exit(0)
+    time.sleep(5)
+    first.close()
+    os.wait()
+
+
+def wakes_by_bits():
+    word = ctypes.c_int()
+    def futex(command, value, bits):
+        return LIBC.syscall(202, ctypes.byref(word), command | 128, value, None, None,
+                            ctypes.c_long(bits))
+    for bits in 1, 2:
+        threading.Thread(target=lambda own=bits: (futex(9, 0, own), say(own))).start()
+        time.sleep(1)
+    for bits in 2, 1:
+        futex(10, 1, bits)
+        time.sleep(1)
+
+
 globals()[sys.argv[1]]()

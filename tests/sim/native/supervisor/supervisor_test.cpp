@@ -309,6 +309,28 @@ TEST_F(Supervised, unsupported_calls_are_reported_by_name) {
                             "guest-1 waited in the system call openat, which is not supported"));
 }
 
+TEST_F(Supervised, an_optional_call_fails_and_is_only_noted) {
+    Computer machine;
+    EXPECT_EQ(machine.output_of(python("probes")), "-1 ENOSYS\n");
+    EXPECT_THAT(machine.supervisor.unsupported, IsEmpty());
+    EXPECT_THAT(machine.supervisor.probes["guest-1"], ElementsAre("io_setup"));
+}
+
+TEST_F(Supervised, the_calls_of_stock_servers_behave_as_on_linux) {
+    // Each of these programs prints the same without the supervisor.
+    const std::pair<const char*, const char*> outputs[] = {
+        {"handles_job_control", "SIGTSTP\nSIGTTIN\nSIGTTOU\n"},
+        {"transfers_everything", "1000000\nTrue\n1000000\nTrue 999990\n65536\n"},
+        {"uses_offsets", "3 bcd\n"},
+        {"locks_a_range", "2 interrupted\n5 locked\n"},
+        {"wakes_by_bits", "2 2\n3 1\n"}};
+    for (const auto& [program, output] : outputs) {
+        Computer machine;
+        EXPECT_EQ(machine.output_of(python(program)), output) << program;
+        EXPECT_THAT(machine.supervisor.unsupported, IsEmpty()) << program;
+    }
+}
+
 TEST_F(Supervised, an_additional_call_does_not_change_the_costs_of_other_calls) {
     const std::string costs = Computer().output_of(cpp("costs"));
     EXPECT_EQ(Computer().output_of(cpp("costs_after_open")), costs);

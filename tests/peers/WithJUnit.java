@@ -113,6 +113,24 @@ class WithJUnit {
         }
     }
 
+    /** Its subclasses share one server, and junit_test.py runs them at the same time. */
+    abstract static class Inherited {
+        @RegisterExtension
+        static final AssizeExtension kafka = new AssizeExtension();
+
+        @Test
+        void usesTheClusterAfterASecond() throws Exception {
+            Thread.sleep(1000);
+            kafka.await("healthy");
+        }
+    }
+
+    static class FirstHeir extends Inherited {}
+
+    static class SecondHeir extends Inherited {}
+
+    static class ThirdHeir extends Inherited {}
+
     static class WithOwnServer {
         @RegisterExtension
         AssizeExtension kafka = new AssizeExtension();

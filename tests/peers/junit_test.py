@@ -60,6 +60,13 @@ class Extension(ServeTest):
             self.assertRegex(self.junit(["WithJUnit$WithCase"], f"-Dend={END_OF_PLAN_NS}",
                                         f"-Darguments=loss.toml {' '.join(SERVED)}"), words)
 
+    def test_classes_that_share_the_field_can_run_at_the_same_time(self):
+        settings = ("enabled=true", "mode.classes.default=concurrent", "config.strategy=fixed",
+                    "config.fixed.parallelism=3")
+        said = self.junit([f"WithJUnit${each}Heir" for each in ("First", "Second", "Third")],
+                          *(f"-Djunit.jupiter.execution.parallel.{each}" for each in settings))
+        self.assertIn(" 3 tests successful", said)
+
     def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
         self.scenario()
         said = self.junit(["WithJUnit", "WithJUnit$WithoutScenario", "WithJUnit$WithOwnServer"])

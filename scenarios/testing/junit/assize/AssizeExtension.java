@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -25,7 +26,8 @@ public final class AssizeExtension extends Cluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private final List<String> arguments;
     private final Semaphore turn = new Semaphore(1);
-    private volatile Class<?> owner;  // The outermost class; null for a field that is not static.
+    // The test classes that have begun and not ended. It stays 0 for a field that is not static.
+    private final AtomicInteger classes = new AtomicInteger();
     private volatile ExtensionContext test;  // The one that has the turn.
     private volatile Server server;
     private volatile SharedSession shared;  // Null unless the tests share one cluster.
@@ -58,14 +60,14 @@ public final class AssizeExtension extends Cluster
 
     @Override
     public String request(String method, String path, String body) {
-        if (owner != null || test != null) return super.request(method, path, body);
+        if (classes.get() > 0 || test != null) return super.request(method, path, body);
         throw new IllegalStateException("the cluster can be controlled only while its tests run, "
                 + "and only if the field is annotated with @RegisterExtension");
     }
 
     @Override
     public void accepted(String identity) {
-        if (wasUsedOutsideTest && owner != null) {
+        if (wasUsedOutsideTest && classes.get() > 0) {
             throw new IllegalStateException("accepted() is not available if the tests share one "
                     + "cluster, because accepted records are checked only when a cluster ends");
         }
@@ -79,7 +81,7 @@ public final class AssizeExtension extends Cluster
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (owner == null) owner = context.getRequiredTestClass();
+        classes.incrementAndGet();
     }
 
     @Override
@@ -92,7 +94,7 @@ public final class AssizeExtension extends Cluster
                 prepareEmptyCluster();
             } else if (!server.isRunning()) {
                 throw server.ended("has stopped");  // A new server would have other ports.
-            } else if (shared == null && owner != null) {
+            } else if (shared == null && classes.get() > 0) {
                 shared = new SharedSession(this, server);
             }
         }
@@ -117,13 +119,15 @@ public final class AssizeExtension extends Cluster
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
-        if (owner != context.getRequiredTestClass()) return;
+        // Classes that inherit the field may run at the same time, and another may just be starting.
+        turn.acquire();
         try {
-            if (shared != null) shared.judgeClass();
+            if (classes.get() == 1 && shared != null) shared.judgeClass();
+            if (classes.get() == 1 && server != null && !wasUsedOutsideTest) server.stop();
         } finally {
-            owner = null;
+            classes.decrementAndGet();
+            turn.release();
         }
-        if (server != null && !wasUsedOutsideTest) server.stop();
     }
 
     private void prepareEmptyCluster() throws IOException, InterruptedException {
@@ -142,7 +146,7 @@ public final class AssizeExtension extends Cluster
         // Open clients would find the next cluster on these ports. A fault can hide them.
         boolean mayHaveClients = !member(run, "open_connections").equals("0")
                 || !member(run.substring(run.lastIndexOf("\"stats\":")), "faults").equals("0");
-        if (mayHaveClients || owner == null) server.stop();
+        if (mayHaveClients || classes.get() == 0) server.stop();
         Path folder = Path.of(member(run, "folder"));
         if (hasFailed || !member(run, "exit_code").equals("0")) {
             // JUnit adds this to a failure of the test itself, as a suppressed exception.

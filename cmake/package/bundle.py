@@ -76,6 +76,8 @@ def bundle(prefix: Path):
         folder = lib / ("graphviz" if file in plugins else "fonts" if file in FONTS else "")
         folder.mkdir(parents=True, exist_ok=True)
         shutil.copy(file, folder)
+        if file.name in GCC_RUNTIME:  # A GCC that was built from source has debug information.
+            run("strip", "--strip-unneeded", folder / file.name)
     (lib / "graphviz" / config.name).write_text("".join(map("".join, blocks.items())))
     copy_licences(sorted(set(packages.values())), prefix / "share/doc/assize/licenses")
 

@@ -6,7 +6,6 @@
 
 import json
 import os
-import select
 import shutil
 import signal
 import subprocess
@@ -127,11 +126,12 @@ class Score(unittest.TestCase):
             while len(self.hunts()) < hunts:
                 self.assertIsNone(process.poll())
                 time.sleep(0.01)
-            hunt = os.pidfd_open(int(self.hunts()[-1][1]))
-            self.addCleanup(os.close, hunt)
+            hunt = self.hunts()[-1][1]
             process.send_signal(ending)
             self.assertEqual(process.wait(), 130 if ending == signal.SIGINT else -ending)
-            select.select([hunt], [], [])  # Returns when the hunt has ended.
+            # An ended process has no state, or "Z" until its new parent has waited for it.
+            while subprocess.getoutput(f"ps -o state= -p {int(hunt)}") not in ("", "Z"):
+                time.sleep(0.01)
         self.assertIn("score: 1 of 2 killed", self.score(*chosen)[1])
         self.assertEqual([each[0] for each in self.hunts()], ["found"] + ["missed"] * 3)
 

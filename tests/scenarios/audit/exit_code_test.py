@@ -88,8 +88,8 @@ class Larger(Agreement):
             f"\tTopic: t{number}\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n"
             for number in range(8))
         audit = audit_of(server=SAFE + "log.dirs=/var/lib/kafka\n", topics=topics,
-                         producer="bootstrap.servers=kafka:9092\nacks=all\n",
-                         consumer="bootstrap.servers=kafka:9092\ngroup.id=g\n")
+                         producer="bootstrap.servers=kafka:9092\nacks=all\nkey.serializer=S\n",
+                         consumer="bootstrap.servers=kafka:9092\ngroup.id=g\nkey.deserializer=D\n")
         self.assertRegex(audit.done.stdout, r"topics\swere\snot\ssimulated")
         self.assertEqual(audit.json["questions"], [])
         self.assert_result(audit, "UNDECIDED", UNDECIDED)

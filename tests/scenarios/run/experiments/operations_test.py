@@ -45,9 +45,9 @@ class Operations(unittest.TestCase):
         self.assertEqual(done.returncode, exit_code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
-    def report(self, name, *settings, exit_code=0):
+    def report(self, name, *settings, exit_code=0, tests_advice=False):
         options = [f"--set={each}" for each in settings]
-        if options:  # Only the advice for the unchanged incidents is checked.
+        if options and not tests_advice:
             options = [*options, "--max-rerun-events=0"]
         return " ".join(self.assize("run", name, *options, exit_code=exit_code).split())
 
@@ -138,7 +138,7 @@ class Operations(unittest.TestCase):
         for commit in "after", "before", "auto":
             for faults in f"fault=[{poison}]", f"fault=[{poison}, {restart}]":
                 report = self.report("poison_crash_loop", faults, f"consumer.0.commit={commit}",
-                                     exit_code=1)
+                                     exit_code=1, tests_advice=True)
                 self.assertRegex(report, "^SKIPPED.*[Tt]he application (could not|moved past)")
                 self.assertEqual(report.count("to a dead-letter topic"), 1, report)
                 self.assertEqual(report.count("Cost:"), 1, report)  # No setting would help.

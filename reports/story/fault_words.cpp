@@ -105,11 +105,6 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
     }
     if (action == "pause" && is_already_down(events, fault))
         return fmt::format("A pause of {} is due, but it is down.", fault.targets.front());
-    if (const auto failure = failure_of(events, fault)) {
-        return fmt::format("The operator's request \"{}\" fails with {}.",
-                           events.text(fault.began, &model::FaultBegan::what),
-                           events.text(*failure, &model::OperatorRequestEnded::error));
-    }
     std::string sentence = events.text(fault.began, &model::FaultBegan::sentence);
     std::istringstream fields(events.text(fault.began, &model::FaultBegan::arguments) + "\t");
     if (sentence.empty()) {  // The traces of release 1.0 have only the description.
@@ -125,6 +120,11 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
     replace_each(
         sentence, "(for)",
         fault.ended ? " for " + time_between(events, fault.began, *fault.ended) : " from now on");
+    if (const auto failure = failure_of(events, fault)) {
+        return as_sentence(fmt::format("this request fails with {}: {}",
+                                       events.text(*failure, &model::OperatorRequestEnded::error),
+                                       with_matches(sentence, arguments)));
+    }
     return as_sentence(with_matches(sentence, arguments)) + remarks +
            (fault.stops_targets ? restart_of(events, fault) : "");
 }

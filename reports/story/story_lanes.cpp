@@ -8,6 +8,7 @@
 #include "reports/story/fault_words.h"
 #include "reports/timeline/process_spans.h"
 #include "reports/trace/timeline.h"
+#include "sim/containers.h"
 #include "sim/events.h"
 #include "sim/stable_sort.h"
 
@@ -79,6 +80,18 @@ void overlay(StoryLane& lane, const StoryLane::Span& span) {
     lane.spans = std::move(spans);
 }
 
+/// Does nothing if the client has no lane.
+void add_wait(std::vector<StoryLane>& lanes, const checkers::ClientOutage& wait,
+              const std::string& words, const StoryEvents& events) {
+    const auto time = [&](sim::Instant at) {
+        return at.since_origin().nanoseconds() - events.origin_ns;
+    };
+    if (StoryLane* lane = sim::find_by(lanes, wait.client, &StoryLane::name)) {
+        overlay(*lane, {time(wait.span.from), time(wait.span.to),
+                        words + short_duration(wait.length()), Look::kWaiting});
+    }
+}
+
 /// Adds a lane for each kind of fault in the steps. Crashes and pauses get no lane, because the
 /// lane of the process already shows them.
 void add_fault_lanes(std::vector<StoryLane>& lanes, const Story& story, const StoryEvents& events) {
@@ -142,14 +155,10 @@ std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& ver
         return std::pair(order_of_lane(each.name), each.name);
     });
     add_roles(lanes, events);
-    for (StoryLane& lane : lanes) {
-        if (!shows_outage || lane.name != outage->client) continue;
-        const auto time = [&](sim::Instant at) {
-            return at.since_origin().nanoseconds() - events.origin_ns;
-        };
-        overlay(lane, {time(outage->span.from), time(outage->span.to),
-                       "waits " + short_duration(outage->length()), Look::kWaiting});
-    }
+    const auto& commits = verdict.run_impact.longest_commit_outage;
+    if (commits && commits->partition == events.partition)
+        add_wait(lanes, *commits, "cannot commit for ", events);
+    if (shows_outage) add_wait(lanes, *outage, "waits ", events);
     faults.insert(faults.end(), lanes.begin(), lanes.end());
     return faults;
 }

@@ -123,6 +123,7 @@ public:
         if (!story_.dependences.sentences.empty()) y_ += 6;
         for (std::size_t i = 0; i < std::min<std::size_t>(story_.advice.size(), 3); ++i) {
             const AdviceText& advice = story_.advice[i];
+            if (i > 0) y_ += 4;
             const char* lead = i == 0 && !advice.result.empty() ? "To prevent it: " : "";
             paragraph(kStoryLeft, {lead + advice.change, 9, FontWeight::kBold, kInk}, 5);
             paragraph(kStoryLeft, {advice.result, 9, FontWeight::kRegular, kInk}, 3);

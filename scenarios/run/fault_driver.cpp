@@ -518,6 +518,14 @@ std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) co
         case FaultProgress::State::kToCome: {
             if (!event) return too_late;
             const auto matches = course.when ? course.when->matches() : 0;
+            if (const ServicePlan* other =
+                    course.when ? find_service(world_.plan().app, course.when->overlooked())
+                                : nullptr;
+                other && matches == 0) {
+                return fmt::format(
+                    R"(the application had no {}, but {} had; add by = "{}" to 'when')",
+                    to_words(event->when), other->process(), other->name);
+            }
             return fmt::format("no {} occurred in the faults phase{}", to_words(event->when),
                                matches > 0 ? fmt::format(" (only {})", matches) : "");
         }

@@ -30,7 +30,9 @@ MinimisedFaults check_or_minimise(const Plan& plan, const FaultSet& faults, Reru
         std::erase(rest, faults[i]);
         return with_only(plan, rest);
     };
-    const auto is_not_needed = [&](const Rerun& each) { return !each.has_verdict || is_alike(each); };
+    const auto is_not_needed = [&](const Rerun& each) {
+        return !each.has_verdict || is_alike(each);
+    };
     if (faults.size() <= reports::kFewFaults &&
         std::ranges::none_of(reruns.run_each(faults.size(), without, is_not_needed), is_not_needed))
         return {faults, true};

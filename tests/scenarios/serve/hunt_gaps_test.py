@@ -30,12 +30,7 @@ to = "orders"
 guarantee = "at-least-once"
 """
 EXACTLY_ONCE = "--set=app.delivery.0.guarantee=exactly-once"
-# It writes to Kafka, so it has steps of its own.
-SECOND = f"""
-[[app.service]]
-name = "second"
-command = "exec {DEBIAN_PYTHON} -BS sender.py from-second"
-"""
+SILENT = '[[app.service]]\nname = "second"\ncommand = "exec sleep 9999"\n'
 CACHE = """
 [[app.service]]
 name = "cache"
@@ -46,7 +41,6 @@ ready = { port = %d }
 
 class HuntGaps(ServeTest):
     def hunt(self, exit_code: int, tables: str, *options, values="ab", before="") -> str:
-        (self.folder / "sender.py").write_text(SENDER + "import time; time.sleep(1e6)")
         self.command = ["--", DEBIAN_PYTHON, "-BS", "-c", before + SENDER, *values]
         done = assize("hunt", self.scenario(tables), "--seed", 1, "-j", 1, "--allow-commands",
                       "--out", self.folder / "out", *options, *self.command)
@@ -81,12 +75,11 @@ class HuntGaps(ServeTest):
         self.assertRegex(output, r"\AINCOMPLETE: 3 of \d+ cases")
         self.assertEqual(self.result["systematic"]["random_runs"], 0)
 
-    def test_a_service_whose_steps_were_not_tried_is_named_and_keeps_the_hunt_incomplete(self):
-        wait = "import time; time.sleep(1)\n"
-        output = self.hunt(0, APP + SECOND, "--virtual-time", "--runs", 1, before=wait)
+    def test_a_service_without_a_step_is_named_and_keeps_the_hunt_incomplete(self):
+        output = self.hunt(0, APP + SILENT, "--virtual-time", "--runs", 1)
         self.assertRegex(output, r"\APASSED: .*not the steps of the service second")
-        output = self.hunt(2, APP + SECOND, "--virtual-time", "--from-case", 2, before=wait)
-        self.assertRegex(output, r"\AINCOMPLETE: \d+ cases (?s:.*)cannot try the steps of the")
+        output = self.hunt(2, APP + SILENT, "--virtual-time", "--from-case", 2)
+        self.assertRegex(output, r"\AINCOMPLETE: \d+ cases (?s:.*)no message to or from the")
 
     def test_a_service_that_is_used_at_its_own_port_in_real_time_is_not_tested(self):
         with socket.create_server(("127.0.0.1", 0)) as free:

@@ -67,16 +67,23 @@ bool PatternWatch::follows_request(const sim::Event& event) {
     return is_match;
 }
 
-bool PatternWatch::matches(const sim::Event& event) const {
-    if (!pattern_.service.empty()) return is_service_message(event) && is_by(event);
-    if (pattern_.concerns_app()) {
-        const auto* message = event.as<model::AppMessage>();
-        if (!message) return false;
-        const bool is_request = message->side == model::MessageSide::kRequest;
-        return message->api == (is_request ? pattern_.request : pattern_.response) && is_by(event);
+bool PatternWatch::matches(const sim::Event& event) {
+    if (!pattern_.concerns_app()) {
+        return event.kind.name == pattern_.event && has_subject(event) && has_fields(event) &&
+               is_by(event);
     }
-    return event.kind.name == pattern_.event && has_subject(event) && has_fields(event) &&
-           is_by(event);
+    if (!is_wanted_message(event)) return false;
+    if (is_by(event)) return true;
+    if (!pattern_.by && event.emitter) overlooked_ = client_of(event, world_.simulation().trace());
+    return false;
+}
+
+bool PatternWatch::is_wanted_message(const sim::Event& event) const {
+    if (!pattern_.service.empty()) return is_service_message(event);
+    const auto* message = event.as<model::AppMessage>();
+    if (!message) return false;
+    const bool is_request = message->side == model::MessageSide::kRequest;
+    return message->api == (is_request ? pattern_.request : pattern_.response);
 }
 
 bool PatternWatch::is_service_message(const sim::Event& event) const {

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <set>
+#include <string>
 #include <utility>
 
 #include "scenarios/plan/plan.h"
@@ -22,9 +23,12 @@ public:
     bool is_it(const sim::Event& event);
     /// Returns the number of matches so far.
     std::uint64_t matches() const { return matches_; }
+    /// Returns the process of a service that had such a message, if the pattern lacks `by`.
+    const std::string& overlooked() const { return overlooked_; }
 
 private:
-    bool matches(const sim::Event& event) const;
+    bool matches(const sim::Event& event);
+    bool is_wanted_message(const sim::Event& event) const;
     bool follows_request(const sim::Event& event);
     bool is_service_message(const sim::Event& event) const;
     bool is_by(const sim::Event& event) const;
@@ -34,6 +38,7 @@ private:
     const EventPattern& pattern_;
     const World& world_;
     std::uint64_t matches_ = 0;
+    std::string overlooked_;
     /// The instances of the user's application whose next message may match. An instance is added
     /// when it sends a request of the API in EventPattern::after. It is removed when one of its
     /// messages matches.

@@ -87,7 +87,7 @@ FaultCases::FaultCases(Plan base, StepFaultRules rules, const std::vector<StepSa
                                      : std::string(name_of(fault.plan.action));
         if (known.emplace(name, fault.victim, step).second) first_faults_.push_back(i);
         if (!is_housekeeping(cases_[i].step) && (fault.victim.empty() || !fault.is_only_for_middle))
-            pool_[fault.name].push_back(fault.plan);
+            pool_[fault.name].push_back(fault);
     }
 }
 
@@ -156,12 +156,12 @@ Plan FaultCases::random_plan(std::uint64_t seed) const {
     for (int draws = 0; !pool_.empty() && plan.faults.size() < all && draws < kMaxDraws; ++draws) {
         const auto& alike =
             std::next(pool_.begin(), random.between(0, std::ssize(pool_) - 1))->second;
-        FaultPlan fault = alike[random.below(alike.size())];
+        const StepFault& drawn = alike[random.below(alike.size())];
+        FaultPlan fault = drawn.plan;
         if (is_brief && length_of_fault(fault) > 1_s) continue;
         // Kafka's guarantees must hold, or else the session says nothing about the application.
-        const auto targets = references_of(fault.action).targets;
-        if (rules_.is_for_application() && !targets.empty() && *targets.front() != kAppTarget &&
-            std::exchange(has_failed_server, true))
+        if (rules_.is_for_application() && !drawn.victim.empty() &&
+            drawn.tests != TestedPart::kClient && std::exchange(has_failed_server, true))
             continue;
         // With another seed and after other faults, the message may have another broker.
         if (auto* message = std::get_if<fault::Message>(&fault.action))

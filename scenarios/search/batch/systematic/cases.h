@@ -63,7 +63,7 @@ private:
     std::vector<std::size_t> first_faults_;
     /// The faults from which random plans are made, by StepFault::name. Each name is equally
     /// likely, however many steps and errors it has.
-    std::map<std::string, std::vector<FaultPlan>> pool_;
+    std::map<std::string, std::vector<StepFault>> pool_;
 };
 
 }  // namespace assize::scenarios

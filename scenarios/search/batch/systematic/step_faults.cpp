@@ -43,7 +43,8 @@ public:
 
     std::vector<StepFault> all() {
         add_process_faults("client", step_.client);
-        if (rules_.has_rival_copies && !is_housekeeping(kind_)) add_brief_pause();
+        if (rules_.has_rival_copies && !is_of_service_ && !is_housekeeping(kind_))
+            add_brief_pause();
         add_process_faults("server", step_.server);
         if (kind_.type != StepType::kSync) add_message_faults();
         if (is_for_app_ && is_request_ && !is_housekeeping(kind_)) add_outage();
@@ -63,6 +64,7 @@ private:
 
     AtEvent at_message(bool is_request, std::uint64_t nth) const {
         EventPattern when{.nth = nth, .service = has_service_ ? step_.server : ""};
+        if (is_of_service_) when.by = step_.client;
         (is_request ? when.request : when.response) = kind_.api;
         return {when};
     }
@@ -89,14 +91,14 @@ private:
                                            const std::string& process) const {
         using enum model::ProcessRole;
         const model::ProcessRole role = model::role_of_process(process);
-        const bool is_client = !model::is_node(role) && role != kService;
+        const bool is_client = !model::is_node(role) && process == step_.client;
         // Only nodes have disks. Kafka may lose records in a power loss, and that says nothing
         // about an application. An orderly shutdown is no failure, but an application has code for
         // it.
         if (std::holds_alternative<fault::PowerLoss>(action) && (is_client || is_for_app_))
             return std::nullopt;
         if (std::holds_alternative<fault::ShutDown>(action)) {
-            if (!is_for_app_ || role == kService) return std::nullopt;
+            if (!is_for_app_ || (role == kService && !is_client)) return std::nullopt;
             return is_client ? kDowntimeOfClient : kBriefDowntime;
         }
         if (kind_of(action).area != model::FaultArea::kPause)
@@ -110,7 +112,8 @@ private:
 
     void add_process_faults(std::string_view side, const std::string& process) {
         if (!is_target(process)) return;
-        const TestedPart tests = is_name_of_copy(process) ? TestedPart::kClient : of_server_;
+        const TestedPart tests =
+            is_for_app_ && process == step_.client ? TestedPart::kClient : of_server_;
         constexpr const fault::ProcessFault* kFamily = nullptr;
         for (const FaultAction& action : passing_faults_of(target_of(process), kFamily)) {
             const auto length = length_of(action, process);
@@ -175,6 +178,8 @@ private:
     const bool is_for_app_ = rules_.is_for_application();
     const bool is_request_ = kind_.type == StepType::kRequest;
     const bool has_service_ = model::role_of_process(step_.server) == model::ProcessRole::kService;
+    const bool is_of_service_ =
+        model::role_of_process(step_.client) == model::ProcessRole::kService;
     const TestedPart of_server_ = has_service_ ? TestedPart::kServices : TestedPart::kCluster;
     std::vector<StepFault> faults_;
 };
@@ -237,7 +242,10 @@ bool is_housekeeping(const StepClass& kind) {
                                            "LeaveGroup",
                                            "SyncGroup",
                                            "CONNECT"};
-    return kind.client_role == kAppTarget && sim::contains(kNames, kind.api);
+    const bool is_program =
+        kind.client_role == kAppTarget ||
+        model::role_of_process(kind.client_role) == model::ProcessRole::kService;
+    return is_program && sim::contains(kNames, kind.api);
 }
 
 sim::Duration length_of_fault(const FaultPlan& fault) {

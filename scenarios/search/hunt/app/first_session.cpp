@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "reports/words/sentences.h"
@@ -45,24 +46,19 @@ std::string note_untried_services(const ProgramRun& first, bool has_virtual_time
     const auto connections = connections_in(first.run);
     std::string gap;
     for (const ServicePlan& service : first.plan.app->services) {
-        bool is_client = false;
-        bool is_server = false;
-        bool serves_copy = false;
-        for (const auto& [client, server] : connections) {
-            is_client |= client == service.process();
-            if (server != service.process()) continue;
-            serves_copy |= is_name_of_copy(client);
-            is_server |= serves_copy || find_service(first.plan.app, client);
-        }
-        if (is_client || !serves_copy) results.untried.push_back("the service " + service.name);
+        const bool has_steps = std::ranges::any_of(connections, [&](const auto& each) {
+            return each.first == service.process() || each.second == service.process();
+        });
+        if (has_steps) continue;
+        results.untried.push_back("the service " + service.name);
         // In real time, a program can connect to a service's own port, where no fault reaches it.
-        if (!has_virtual_time && service.has_port() && !is_client && !is_server) {
+        if (!has_virtual_time && service.has_port()) {
             gap = fmt::format("the application never connected to the service {} at the port in {}",
                               service.name, variable_of(service, "PORT"));
         }
     }
     if (gap.empty() && results.is_required && !results.untried.empty())
-        gap = "the hunt cannot try the steps of " + reports::listed(results.untried);
+        gap = "the hunt saw no message to or from " + reports::listed(results.untried);
     return first.summary->verdict.policy.allowed.contains(checkers::kNothingToCheck) ? "" : gap;
 }
 

@@ -21,9 +21,8 @@ struct NoHunt {
 /// Returns std::nullopt if the session has passed with records, or has a failure to report.
 std::optional<NoHunt> rejection_of_first_session(const Outcome& outcome);
 
-/// The cases have only the steps of the copies, so they test a service only as a server of these.
-/// Adds the other services to CaseResults::untried. Returns the reason why the hunt cannot pass, or
-/// an empty string.
+/// Adds the services that have no step to CaseResults::untried. Returns the reason why the hunt
+/// cannot pass, or an empty string.
 std::string note_untried_services(const ProgramRun& first, bool has_virtual_time,
                                   CaseResults& results);
 

@@ -11,6 +11,7 @@
 
 #include "model/config/words.h"
 #include "model/events/app_process.h"
+#include "model/events/names.h"
 #include "model/events/trial.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
 #include "model/wire/messages/init_producer_id.h"
@@ -37,7 +38,7 @@ std::string name_of_command(std::string_view command, std::string_view text) {
     return std::string(command);
 }
 
-/// Counts the messages of the copies as an EventPattern does, and lists those that are steps.
+/// Counts the messages of the programs as an EventPattern does, and lists those that are steps.
 class SessionSteps {
 public:
     void add(const reports::EventLog& log, std::size_t i, bool is_listed) {
@@ -51,11 +52,13 @@ public:
             has_service ? text(&ServiceMessage::client) : std::string(log.process_of(i)),
             has_service ? text(&ServiceMessage::service) : text(&AppMessage::server),
             log[i].at.since_origin()};
-        if (!is_name_of_copy(step.client)) return;
+        const bool is_copy = is_name_of_copy(step.client);
+        if (!is_copy && model::role_of_process(step.client) != model::ProcessRole::kService) return;
         const std::string api =
             has_service ? text(&ServiceMessage::command) : text(&AppMessage::api);
         const bool is_request = text(&AppMessage::side) == "request";
-        step.nth = ++counts_[{has_service ? step.server : "", api, is_request}];
+        step.nth = ++counts_[{is_copy ? "" : step.client, has_service ? step.server : "", api,
+                              is_request}];
         std::uint64_t& last_request = last_requests_[{step.client, step.server, api}];
         if (is_request) last_request = step.nth;
         step.nth_request = std::max<std::uint64_t>(last_request, 1);
@@ -69,7 +72,8 @@ public:
     std::vector<StepSamples> samples() const { return list_.samples(); }
 
 private:
-    std::map<std::tuple<std::string, std::string, bool>, std::uint64_t> counts_;
+    /// All copies share their counts, and so do all brokers.
+    std::map<std::tuple<std::string, std::string, std::string, bool>, std::uint64_t> counts_;
     std::map<std::tuple<std::string, std::string, std::string>, std::uint64_t> last_requests_;
     StepList list_;
 };

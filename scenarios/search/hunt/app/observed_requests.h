@@ -19,7 +19,7 @@ namespace assize::scenarios {
 /// Returns the longest timeout of a group's session or of a transaction that a request has stated.
 std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run);
 
-/// Returns the steps of the application's copies, until Assize has begun to stop them. If
+/// Returns the steps of the copies and of the services, until Assize begins to stop them. If
 /// `after_fault` is an index in Plan::faults, the steps before that fault are left out.
 std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
                                           std::optional<std::int64_t> after_fault = std::nullopt);

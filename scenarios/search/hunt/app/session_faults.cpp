@@ -82,12 +82,15 @@ StepFaultRules application_fault_rules(const AppPlan& app, const checkers::Clien
     // session.timeout.ms, and the second the delivery.timeout.ms of Java and of librdkafka.
     constexpr sim::Duration kSilence = sim::Duration::seconds(48);
     constexpr sim::Duration kLongOutage = sim::Duration::seconds(320);
+    const sim::Duration pause = stated ? beyond_timeout(*stated) : kSilence;
+    std::map<std::string, sim::Duration> pauses{{std::string(kAppTarget), pause}};
+    for (const ServicePlan& each : app.services) pauses.emplace(each.process(), pause);
     return {
         // A client that keeps waiting for a dead broker must exceed the application's timeout. The
         // cluster needs about ten seconds to elect new leaders.
         .failover = beyond_timeout(app.timeout + sim::Duration::seconds(10)),
         .silence = kSilence,
-        .pauses = {{std::string(kAppTarget), stated ? beyond_timeout(*stated) : kSilence}},
+        .pauses = pauses,
         .outage = kLongOutage,
         .errors = [seen](const StepClass& step) { return errors_at_step(step, seen); },
         // Unless the client implements KIP-890, a late request can end or join the next
@@ -97,9 +100,9 @@ StepFaultRules application_fault_rules(const AppPlan& app, const checkers::Clien
 }
 
 StepFaultRules with_faults_up_to(StepFaultRules rules, sim::Duration most) {
-    for (sim::Duration* each :
-         {&rules.failover, &rules.silence, &rules.outage, &rules.pauses.begin()->second})
+    for (sim::Duration* each : {&rules.failover, &rules.silence, &rules.outage})
         *each = std::min(*each, most);
+    for (auto& [role, pause] : rules.pauses) pause = std::min(pause, most);
     return rules;
 }
 

@@ -19,7 +19,9 @@ constexpr sim::Duration kRecentMessage = sim::Duration::milliseconds(10);
 
 void AppHistory::on_event(const Events& event) {
     const Moment now{event.at, event.id};
-    if (const auto* identified = event.as<model::RecordIdentified>()) {
+    if (event.as<model::AppMessage>()) {
+        kafka_clients_.insert(event.emitter->process);
+    } else if (const auto* identified = event.as<model::RecordIdentified>()) {
         on_identified(*identified);
     } else if (const auto* accepted = event.as<model::AppAccepted>()) {
         if (was_accepted(accepted->identity)) return;
@@ -98,19 +100,29 @@ void AppHistory::on_process(const Events& event) {
     const std::string name(trace_.name(event.emitter->process));
     const model::ProcessRole role = model::role_of_process(name);
     if (event.as<sim::ProcessStarted>()) last_messages_.erase(name);
+    Moment now{event.at, event.id};
+    if (event.as<model::AppExited>()) exits_.insert_or_assign(name, now);
+    if (died && exits_.contains(name)) {
+        now = exits_.extract(name).mapped();
+        what = " exited";
+    }
     if (role == model::ProcessRole::kService) {
         for (ServiceFailure& each : service_failures_) {
-            if (!what && each.stopped_service == name) each.to = std::min(each.to, event.id);
+            if (event.as<sim::ProcessStarted>() && each.stopped_service == name)
+                each.to = std::min(each.to, event.id);
         }
         if (died)
-            service_failures_.push_back({event.id, sim::EventId(UINT64_MAX), name + what, name});
+            service_failures_.push_back({now.event, sim::EventId(UINT64_MAX), name + what, name});
     }
-    if (!what || role != model::ProcessRole::kApplication) return;
-    Stop& stop = stops_.emplace_back(Stop{{event.at, event.id}, name + what});
+    const bool is_client = role == model::ProcessRole::kApplication ||
+                           kafka_clients_.contains(event.emitter->process) ||
+                           last_messages_.contains(name);
+    if (!what || !is_client) return;
+    Stop& stop = stops_.emplace_back(Stop{.moment = now, .what = name + what, .program = name});
     const LastMessage* last = sim::lookup(last_messages_, name);
-    if (!last || event.at - last->moment.at > kRecentMessage) return;
+    if (!last || now.at - last->moment.at > kRecentMessage) return;
     // The application may have received an earlier response, and gone on to other work.
-    if (last->is_response && last->moment.at < event.at) {
+    if (last->is_response && last->moment.at < now.at) {
         stop.what += fmt::format(" after `{}`", last->text);
         return;
     }

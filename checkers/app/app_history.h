@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,13 +27,13 @@ namespace assize::checkers::app {
 /// and the text of each distinct identity.
 class AppHistory {
 public:
-    using Events =
-        EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
-                model::AppLineDamaged, model::AppSignalled, model::AppEnded, model::FaultBegan,
-                model::TransactionStateChanged, sim::ProcessPaused, sim::ProcessDied,
-                sim::ProcessStarted, model::OffsetCommitted, model::PendingOffsetsDecided,
-                model::ServiceMessage, model::ServiceConnectionLost, model::AppListed,
-                model::AppCommandEnded, model::RecordContentRead>;
+    using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
+                           model::AppLineDamaged, model::AppSignalled, model::AppEnded,
+                           model::FaultBegan, model::TransactionStateChanged, sim::ProcessPaused,
+                           sim::ProcessDied, sim::ProcessStarted, model::OffsetCommitted,
+                           model::PendingOffsetsDecided, model::ServiceMessage,
+                           model::ServiceConnectionLost, model::AppListed, model::AppCommandEnded,
+                           model::RecordContentRead, model::AppMessage, model::AppExited>;
     struct Accepted {
         std::uint32_t identity;
         Moment line;
@@ -42,12 +43,14 @@ public:
         std::int64_t offset;
         sim::EventId line;
     };
-    /// A crash, pause or shutdown of one instance of the application.
+    /// A crash, pause or shutdown of one instance of the application, or of a service that has sent
+    /// requests itself.
     struct Stop {
         Moment moment;
         std::string what;  // "app-1 crashed", or "app-1 crashed at `COMMIT`"
         /// The last message between the instance and a service, or kNoEvent.
         sim::EventId last_message = state::kNoEvent;
+        std::string program = {};
     };
     /// A time in which a service was down, or the moment at which a response of a service was lost.
     struct ServiceFailure {
@@ -133,6 +136,9 @@ private:
         bool is_response = false;
     };
     std::map<std::string, LastMessage, std::less<>> last_messages_;
+    std::set<sim::ProcessId> kafka_clients_;
+    /// The exits of the programs whose simulated processes still wait for their connections to end.
+    std::map<std::string, Moment> exits_;
     std::map<std::int32_t, Listing> listings_;
     std::map<model::AppCommand, CommandEnd> command_ends_;
     std::map<std::pair<std::string, std::uint32_t>, Content> contents_;  // By producer and send.

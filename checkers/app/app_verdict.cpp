@@ -11,6 +11,7 @@
 #include "checkers/app/client_error.h"
 #include "checkers/app/client_protocol.h"
 #include "checkers/app/comparison.h"
+#include "checkers/app/listed_story.h"
 #include "checkers/app/order.h"
 #include "checkers/app/results.h"
 #include "checkers/app/story.h"
@@ -164,12 +165,15 @@ constexpr Side kSides[] = {
      Impact::kWrong, "were aborted, and processed by group {}"},
 };
 
+std::string inputs_in_words(const DeliveryRule& delivery, const Traffic& traffic) {
+    if (!delivery.from.empty()) return "records of " + delivery.from;
+    return traffic.history.accepted().empty() ? "records" : "accepted records";
+}
+
 ImpactTotal impact_on_delivery(const Side& side, const DeliveryRule& delivery,
                                const Comparison& found, const Traffic& traffic) {
     const DeliverySummary& sum = found.summary;
-    const std::string records = !delivery.from.empty()               ? "records of " + delivery.from
-                                : traffic.history.accepted().empty() ? "records"
-                                                                     : "accepted records";
+    const std::string records = inputs_in_words(delivery, traffic);
     const std::string what = delivery.to.empty()
                                  ? fmt::format(fmt::runtime(side.what_in_group), delivery.group)
                                  : fmt::format(fmt::runtime(side.what_in_topic), delivery.to);
@@ -206,9 +210,11 @@ public:
         const std::string& doubt = found.*side.doubt;
         if (side.cases(found) > 0) {
             sum.causes.push_back(side.tell(*(found.*side.first), delivery, traffic_, description));
-            impacts_.emplace_back(client_error(description, guarantee, side.cases(found)),
-                                  impact_on_delivery(side, delivery, found, traffic_));
-            impacts_.back().second.sentence = description.summary;
+            name_listings(delivery, traffic_.history, description);
+            impacts_.push_back({client_error(description, guarantee, side.cases(found)),
+                                impact_on_delivery(side, delivery, found, traffic_),
+                                inputs_in_words(delivery, traffic_) + " for " + target});
+            impacts_.back().impact.sentence = description.summary;
         } else if (!doubt.empty()) {
             // A delivery that the scenario does not declare must not make the run undecided.
             if (delivery.is_default) guarantee.guaranteed = Guaranteed::kNo;
@@ -225,13 +231,16 @@ public:
     void add_to(OutsideEvidence& outside) {
         // The verdict describes the first promised violation, so put the largest one first.
         sim::stable_sort(impacts_, std::greater(), [](const auto& each) {
-            return std::pair(each.first.guarantee->guaranteed, each.first.cases);
+            return std::pair(each.violation.guarantee->guaranteed, each.violation.cases);
         });
-        for (auto& [violation, impact] : impacts_) {
+        for (auto& [violation, impact, subject] : impacts_) {
             const bool is_described =
                 violation.guarantee->is_guaranteed() || !findings_.reports_doubts_first;
-            if (findings_.violations.empty() && is_described)
+            if (findings_.violations.empty() && is_described) {
                 impact.property = to_string(findings_.property);
+            } else {
+                impact.what = subject;  // The report adds a verb to an impact without a property.
+            }
             findings_.violations.push_back(std::move(violation));
             outside.impacts.push_back(std::move(impact));
         }
@@ -244,9 +253,15 @@ public:
     }
 
 private:
+    struct Harm {
+        Violation violation;
+        ImpactTotal impact;
+        std::string subject;  // For example "records of orders for invoices".
+    };
+
     const Traffic& traffic_;
     Findings findings_;
-    std::vector<std::pair<Violation, ImpactTotal>> impacts_;
+    std::vector<Harm> impacts_;
     std::vector<Violation> unasked_doubts_;
 };
 

@@ -95,6 +95,23 @@ void add_steps_of(const AppHistory::Stop& stop, PropertyVerdict& verdict) {
     verdict.witness.push_back({stop.moment.event, ""});
 }
 
+void name_listings(const DeliveryRule& delivery, const AppHistory& history,
+                   PropertyVerdict& verdict) {
+    for (const auto& [number, command] :
+         {std::pair(delivery.from_listing, delivery.from), {delivery.to_listing, delivery.to}}) {
+        if (!number) continue;
+        const AppHistory::Listing& listing = history.listing(*number);
+        if (!listing.end) continue;
+        const sim::EventId first =
+            listing.lines.empty() ? listing.end->event : listing.lines.front().line.event;
+        for (WitnessStep& each : verdict.witness) {
+            if (each.event < first || each.event > listing.end->event) continue;
+            each.kind = StepKind::kRead;
+            each.record = command;
+        }
+    }
+}
+
 std::string add_disturbances(const AppHistory& history, sim::EventId after, sim::EventId before,
                              PropertyVerdict& verdict) {
     constexpr std::size_t kMaxNamed = 2;
@@ -129,6 +146,10 @@ std::string tell_listed_loss(const Case& lost, const DeliveryRule& delivery, con
     verdict.observed = "it is missing at the end";
     std::string cause = delivery.reads_topic() ? why_not_stored(lost, delivery, traffic, verdict)
                                                : why_not_sent(lost, delivery, traffic, verdict);
+    if (delivery.to_listing && lost.outputs.empty()) {
+        const auto& end = traffic.history.listing(*delivery.to_listing).end;
+        verdict.witness.push_back({end->event, "it has no such line"});
+    }
     keep_few(verdict.witness);
     return cause;
 }

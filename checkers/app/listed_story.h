@@ -28,4 +28,8 @@ void add_steps_of(const AppHistory::Stop& stop, PropertyVerdict& verdict);
 std::string add_disturbances(const AppHistory& history, sim::EventId after, sim::EventId before,
                              PropertyVerdict& verdict);
 
+/// Lets each step of the witness that is a line of a command, or its end, name that command.
+void name_listings(const DeliveryRule& delivery, const AppHistory& history,
+                   PropertyVerdict& verdict);
+
 }  // namespace assize::checkers::app

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "checkers/app/client_error.h"
+#include "checkers/app/listed_story.h"
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
@@ -35,7 +36,8 @@ std::optional<Placed> place_of(Items inputs, Items outputs, const DeliveryRule& 
     const auto was_written = [](const Item& each) { return each.presence <= Presence::kCut; };
     if (std::ranges::count_if(inputs, was_written) != 1) return std::nullopt;
     const auto place = [&](const Item& each) {
-        return delivery.to.empty() ? static_cast<std::int64_t>(each.event.value()) : each.offset;
+        return delivery.to.empty() || each.is_listed ? static_cast<std::int64_t>(each.event.value())
+                                                     : each.offset;
     };
     const Item* first = nullptr;
     for (const Item& each : outputs) {
@@ -46,12 +48,19 @@ std::optional<Placed> place_of(Items inputs, Items outputs, const DeliveryRule& 
     if (!first || first->presence == Presence::kUnknown || first->is_assumed) return std::nullopt;
     const bool is_accepted = delivery.from.empty();
     const Item& source = is_accepted ? outputs.front() : *std::ranges::find_if(inputs, was_written);
-    const state::Send send = traffic.book.sends().at(source.send);
-    const std::uint32_t key = delivery.order == DeliveryRule::Order::kKey ? send.key : 0;
+    // A line has no key, so it takes the key of its output.
+    const std::uint32_t key =
+        delivery.order == DeliveryRule::Order::kKey
+            ? traffic.book.sends().at(source.is_listed ? first->send : source.send).key
+            : 0;
     if (key == state::kNoNumber) return std::nullopt;
-    Placed placed{
-        {source.partition, key, first->partition}, source.offset, place(*first), source, *first};
+    Placed placed{{source.partition, key, first->partition},
+                  source.is_listed ? place(source) : source.offset,
+                  place(*first),
+                  source,
+                  *first};
     if (!is_accepted) return placed;
+    const state::Send send = traffic.book.sends().at(source.send);
     // A record that moved to another partition after an error has no place in that partition's
     // order.
     if (send.partition != traffic.book.sends().at(first->send).partition) return std::nullopt;
@@ -87,6 +96,7 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
                      const Traffic& traffic, PropertyVerdict& verdict) {
     const state::Ledger& book = traffic.book;
     const bool concerns_group = delivery.to.empty();
+    const bool is_in_topic = !concerns_group && !delivery.to_listing;
     const auto name = [&](const Placed& each) {
         return concerns_group ? traffic.name_of(each.source)
                               : fmt::format("record \"{}\"", id_of(each.source, traffic));
@@ -94,12 +104,13 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
     verdict.summary = fmt::format("{} overtook {}, which {} before it", name(ahead), name(late),
                                   delivery.from.empty() ? "was sent" : "is in " + delivery.from);
     verdict.expected = fmt::format("{} before {}", name(late), name(ahead));
-    verdict.observed = concerns_group
-                           ? "group " + delivery.group + " processed them in the opposite order"
-                           : fmt::format("they are at {} and at {}", traffic.name_of(late.output),
-                                         traffic.name_of(ahead.output));
+    verdict.observed =
+        is_in_topic      ? fmt::format("they are at {} and at {}", traffic.name_of(late.output),
+                                       traffic.name_of(ahead.output))
+        : concerns_group ? "group " + delivery.group + " processed them in the opposite order"
+                         : delivery.to + " prints them in the opposite order";
     const auto stored = [&](const Item& each) {
-        return concerns_group ? each.event : book.logs().written().at(each.written).written;
+        return is_in_topic ? book.logs().written().at(each.written).written : each.event;
     };
     verdict.witness = {{late.source.event, "the earlier record"},
                        {ahead.source.event, "the later record"},
@@ -108,7 +119,7 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
     verdict.responsible = {
         Party::kUnknown,
         "the requests do not show whether the library or the application changed the order"};
-    if (!concerns_group) {
+    if (is_in_topic) {
         const Item& output = late.output;
         const state::SentBatch* batch = book.sends().batch_of(output.send);
         verdict.subjects = {
@@ -123,6 +134,7 @@ void tell_overtaking(const Placed& late, const Placed& ahead, const DeliveryRule
         if (batch) verdict.witness.push_back({batch->retried, "an attempt fails"});
     }
     keep_few(verdict.witness);
+    name_listings(delivery, traffic.history, verdict);
 }
 
 }  // namespace

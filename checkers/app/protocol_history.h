@@ -60,6 +60,13 @@ public:
     /// `partition` with an error that means "not written".
     bool has_denied_write(const std::string& partition, sim::EventId after,
                           sim::EventId before) const;
+    /// Notes that a copy of the application or a service has received records of a partition.
+    void on_read(const std::string& program, const std::string& partition) {
+        reads_.emplace(program, partition);
+    }
+    bool has_read(const std::string& program, const std::string& partition) const {
+        return reads_.contains({program, partition});
+    }
     bool commits_in_transactions(const std::string& group) const {
         return transactional_groups_.contains(group);
     }
@@ -83,6 +90,7 @@ private:
     std::map<std::tuple<Reported, std::string, std::string>, std::vector<Value>> reported_;
     std::vector<std::pair<std::string, sim::EventId>> denied_writes_;
     std::set<std::string> transactional_groups_;
+    std::set<std::pair<std::string, std::string>> reads_;
     std::map<std::pair<std::string, std::string>, Owner> owners_;  // By group and partition.
     std::vector<std::pair<std::string, Breach>> foreign_;
 };

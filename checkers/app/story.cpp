@@ -55,12 +55,17 @@ public:
         if (delivery_.to_listing) return cause;
         const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(delivery_.topics()[0]);
         if (lacks_topic && case_.outputs.empty()) return "the topic " + to + " never existed";
-        const std::vector<std::string> written = traffic_.topics_written();
-        const auto is_declared = [&](auto& each) {
-            return sim::contains(delivery_.topics(), each);
-        };
-        if (to.empty() || written.empty() || std::ranges::any_of(written, is_declared))
-            return cause;
+        std::vector<std::string> written = traffic_.topics_written();
+        const auto is_output = [&](auto& each) { return sim::contains(delivery_.topics(), each); };
+        if (to.empty() || std::ranges::any_of(written, is_output)) return cause;
+        // A topic that the scenario names, such as the input, is no misspelt output.
+        std::erase_if(written, [&](const std::string& topic) {
+            return is_framework_topic(topic) ||
+                   std::ranges::any_of(traffic_.setup.deliveries, [&](const DeliveryRule& each) {
+                       return each.from == topic || sim::contains(each.topics(), topic);
+                   });
+        });
+        if (written.empty()) return cause;
         return fmt::format("the application wrote to {}, but never to {}: check the topic's name",
                            written.front(), to);
     }
@@ -474,13 +479,19 @@ private:
         });
     }
 
-    /// Returns the first crash, pause or shutdown of an application instance between the two
-    /// events, or null if there was none.
+    /// Returns the first crash, pause or shutdown of a program between the two events, or null if
+    /// there was none. A program that has read the input's partition comes before any other.
     const AppHistory::Stop* first_stop_between(sim::EventId after, sim::EventId before) const {
+        const AppHistory::Stop* first = nullptr;
         for (const AppHistory::Stop& each : traffic_.history.stops()) {
-            if (each.moment.event > after && each.moment.event < before) return &each;
+            if (each.moment.event <= after || each.moment.event >= before) continue;
+            if (input_.partition == kNoNumber ||
+                traffic_.history.protocol.has_read(each.program,
+                                                   book_.partition_name(input_.partition)))
+                return &each;
+            if (!first) first = &each;
         }
-        return nullptr;
+        return first;
     }
 
     void add_stop(const AppHistory::Stop* stop) {

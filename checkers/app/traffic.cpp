@@ -146,6 +146,10 @@ std::vector<Item> Traffic::records_of(const std::vector<std::string>& topics,
             const state::Send send = sends.at(ref);
             if (!send.invoked_at_all() || !std::ranges::count(topics, book.word(send.topic)))
                 continue;
+            if (delivery.ignores_deletes &&
+                setup.deletions.contains(
+                    fmt::format("{}/{}", sends.producer_name(producer), ref.number)))
+                continue;
             const std::uint32_t identity =
                 history.identity_of(sends.producer_name(producer), ref.number);
             const bool is_identified = delivery.group.empty() && identity != state::kNoNumber;

@@ -38,6 +38,7 @@ struct DeliveryRule {
     std::optional<std::int32_t> to_listing = std::nullopt;
     /// The time for which an output can be late or be repeated, if the scenario states it.
     std::optional<sim::Duration> within = std::nullopt;
+    bool ignores_deletes = false;  // True if AppSetup::deletions are no inputs or outputs.
 
     bool has_listing() const { return from_listing || to_listing; }
     /// Returns true if the inputs are the records of a topic.
@@ -70,6 +71,8 @@ struct AppSetup {
     std::map<std::string, std::map<std::string, std::int64_t>> start_offsets = {};
     /// The position of each ID among the `sending` lines of the application's report file.
     std::map<std::string, std::int64_t> sending = {};
+    /// The sends, such as "shop/41", whose records are tombstones or delete events.
+    std::set<std::string> deletions = {};
     /// The timeout of the table [app], or std::nullopt if the scenario has no such table.
     std::optional<sim::Duration> timeout = std::nullopt;
     std::vector<ResultRule> results = {};

@@ -95,6 +95,7 @@ constexpr StepWords kStepSentences[] = {
     {sim::ProcessDied::kName, "death=returned", "{who} stops"},
     {sim::ProcessDied::kName, "", "{who} stops ({death:words})"},
     {model::AppSignalled::kName, "", "{who} gets SIGTERM"},
+    {model::AppExited::kName, "", "{who} exits with code {status}"},
     {model::BrokerFencingChanged::kName, "reason=broker_fenced",
      "the controller fences {broker:node}", kMinor},
     {model::BrokerFencingChanged::kName, "reason=polled",
@@ -112,6 +113,8 @@ constexpr StepWords kStepSentences[] = {
     {model::AccessDecided::kName, "allowed=true",
      "{who} still allows {principal} the operation {operation} on {resource}"},
     // Consumers.
+    {model::AppListed::kName, StepKind::kRead, "at the end, $1 prints `{line}`"},
+    {model::AppCommandEnded::kName, StepKind::kRead, "at the end, $1 has no line for that record"},
     {"", StepKind::kRead, "{who} finds record $1 at offset $2", kMinor},
     {model::RecordDelivered::kName, StepKind::kLastDelivery,
      "{who} receives offset {offset} of {partition}, and no record after it"},
@@ -263,9 +266,14 @@ EventSentence main_sentence(const StoryEvents& events, std::size_t event,
                             const checkers::WitnessStep& step) {
     for (const StepWords& words : kStepSentences) {
         if (!applies_to(words, events.log, event, step.kind)) continue;
-        const std::string text = fill(words.sentence, events.describer, event);
-        if (step.offset < 0 && step.record.empty()) return {text, words.rank};
-        return {with_matches(text, {step.record, std::to_string(step.offset)}), words.rank};
+        // The parts are filled separately, because names and lines may contain a dollar sign.
+        std::string text;
+        std::string_view rest = words.sentence;
+        for (std::size_t at = 0; (at = rest.find('$')) != rest.npos; rest.remove_prefix(at + 2)) {
+            text += fill(rest.substr(0, at), events.describer, event);
+            text += rest[at + 1] == '1' ? step.record : std::to_string(step.offset);
+        }
+        return {text + fill(rest, events.describer, event), words.rank};
     }
     const std::string who = events.describer.who(event);
     return {(who.empty() ? "" : who + ": ") + events.describer.line(event), StepRank::kMajor};

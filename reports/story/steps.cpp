@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "model/events.h"
@@ -40,6 +41,7 @@ public:
         add_followers();
         add_start_of_outage();
         add_other_stops();
+        add_exits();
         sim::stable_sort(candidates_, {}, [](const Candidate& each) {
             return std::pair(each.step.at_ns, each.event);
         });
@@ -264,6 +266,19 @@ private:
             const std::size_t reported = failure == failures.end() ? event : *failure;
             if (!is_reported || reported != event)
                 add(reported, {event_sentence(events_, reported).text, StepRank::kMinor});
+        }
+    }
+
+    /// Adds the first exit of each program that has failed by itself. A service must never exit.
+    void add_exits() {
+        std::set<std::string_view> programs;
+        for (const std::size_t event : events_.of({model::AppExited::kName})) {
+            const std::string_view name = events_.log.process_of(event);
+            const bool has_failed = events_.number(event, &model::AppExited::status) != 0 ||
+                                    model::role_of_process(name) == model::ProcessRole::kService;
+            if (has_failed && events_.log.flag(event, &model::AppExited::was_signalled) == false &&
+                programs.insert(name).second)
+                add(event, event_sentence(events_, event));
         }
     }
 

@@ -29,10 +29,22 @@ std::vector<std::string> listings_of(const AppPlan& app) {
     return all;
 }
 
+std::vector<std::string> options_of_server(const ServicePlan& service) {
+    std::vector<std::string> all;
+    for (const auto& [key, value] : service.config) all.push_back("--" + key + "=" + value);
+    return all;
+}
+
 std::vector<std::string> commands_of(const AppPlan& app) {
     std::vector<std::string> all;
-    for (const ServicePlan& each : app.services) add_command(all, each.command);
+    for (const ServicePlan& each : app.services) {
+        add_command(all, each.command);
+        const std::string server = each.kind == ServiceKind::kPostgres ? "postgres " : "mariadbd ";
+        for (const std::string& option : options_of_server(each)) add_command(all, server + option);
+        if (each.ready) add_command(all, each.ready->command);
+    }
     add_command(all, app.setup);
+    if (app.ready) add_command(all, app.ready->command);
     add_command(all, app.load);
     for (const std::string& each : listings_of(app)) add_command(all, each);
     add_command(all, app.check);

@@ -48,6 +48,8 @@ struct DeliveryPlan {
     std::optional<std::string> to_command = std::nullopt;
     /// The time for which a missing output is waited for. The default is AppPlan::timeout.
     std::optional<sim::Duration> within = std::nullopt;
+    /// True if tombstones and the delete events of change data capture are no inputs or outputs.
+    bool ignores_deletes = false;
     bool operator==(const DeliveryPlan&) const = default;
 };
 
@@ -63,26 +65,33 @@ struct ResultPlan {
     bool operator==(const ResultPlan&) const = default;
 };
 
-/// The sign that a program has started.
+/// The signs that a program has started.
+/// Invariant: At least one member is set.
 struct ReadyPlan {
-    std::int32_t port = 0;  // The program listens on this TCP port of 127.0.0.1.
+    std::optional<std::int32_t> port = std::nullopt;    // It listens on this TCP port of 127.0.0.1.
+    std::optional<std::string> command = std::nullopt;  // This command exits with 0.
     bool operator==(const ReadyPlan&) const = default;
 };
 
-enum class ServiceKind : std::uint8_t { kPostgres };
+enum class ServiceKind : std::uint8_t { kPostgres, kMariaDb };
 inline constexpr std::size_t kMaxServices = 16;
 
 /// A program that Assize starts before the application, such as its database.
-/// Invariant: Exactly one of `kind` and `command` is set. `ready` is set only with `command`.
+/// Invariant: Exactly one of `kind` and `command` is set. Only with `command` can `ready` have a
+/// port, and only with `kind` can `config` have entries.
 struct ServicePlan {
     std::string name = {};
     std::optional<ServiceKind> kind = std::nullopt;
     std::optional<std::string> command = std::nullopt;
     std::optional<ReadyPlan> ready = std::nullopt;
+    std::map<std::string, std::string> config = {};  // The settings of the server.
+    /// The time after SIGTERM at which it is killed.
+    std::optional<sim::Duration> stop_within = std::nullopt;
 
     /// Returns the name of its simulated process and host, such as "service-db".
     std::string process() const { return "service-" + name; }
-    bool has_port() const { return kind || ready; }
+    std::optional<std::int32_t> own_port() const { return ready ? ready->port : std::nullopt; }
+    bool has_port() const { return kind || own_port(); }
     bool operator==(const ServicePlan&) const = default;
 };
 
@@ -113,6 +122,8 @@ struct AppPlan {
     std::optional<std::string> load = std::nullopt;   // It runs beside the application.
     std::optional<std::string> check = std::nullopt;  // It runs after the application has ended.
     std::optional<ReadyPlan> ready = std::nullopt;    // `load` waits for it.
+    /// The time after SIGTERM at which a copy is killed. If it is set, such a kill is no failure.
+    std::optional<sim::Duration> stop_within = std::nullopt;
     /// The working folder of the commands, which is the folder of the scenario. A relative path
     /// starts at the working folder of Assize, as the paths in COMMAND do.
     std::string folder = {};
@@ -122,7 +133,10 @@ struct AppPlan {
 /// Returns the distinct commands that print the inputs, outputs or results of the application. The
 /// number of a listing is its index.
 std::vector<std::string> listings_of(const AppPlan& app);
-/// Returns all commands of the table, which may run only with --allow-commands.
+/// Returns ServicePlan::config as options of the server, such as "--wal_level=replica".
+std::vector<std::string> options_of_server(const ServicePlan& service);
+/// Returns all commands of the table, which may run only with --allow-commands. A setting of a
+/// server counts as a command, because it can name a program or a file.
 std::vector<std::string> commands_of(const AppPlan& app);
 /// Returns the service that has this name, or whose process has this name, or null.
 const ServicePlan* find_service(const std::optional<AppPlan>& app, std::string_view name);

@@ -30,9 +30,6 @@ namespace {
 
 /// A warning is printed if the command has sent no request after this much time.
 constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
-/// After SIGTERM, the application normally has as long as its configured timeout to exit. This
-/// constant is the upper limit for that time, and equals the default of Kubernetes.
-constexpr sim::Duration kLongestGrace = sim::Duration::seconds(30);
 
 std::string_view words_of_end(model::AppEnd end) {
     switch (end) {
@@ -165,8 +162,11 @@ void SessionFrontend::on_event(const sim::Event& event) {
         if (const auto words = active_faults_.extract(ended->fault))
             say_now("Fault ended: " + words.mapped());
     }
-    if (const auto* end = event.as<model::AppEnded>())
-        say_now(fmt::format("The application {}", words_of_end(end->reason)));
+    if (const auto* end = event.as<model::AppEnded>()) {
+        const bool has_started = !stages_ || stages_->test_began_at();
+        say_now(fmt::format("The application {}",
+                            has_started ? words_of_end(end->reason) : "will not be started"));
+    }
     // The gateway subscribed before this object, so rejected() already includes this event.
     if (clients_->rejected().is_latest(event.id)) {
         for (const std::string& each : clients_->rejected().in_words())
@@ -205,10 +205,7 @@ std::vector<serve::Input> SessionFrontend::poll() {
     if (!watch_) return {};
     const serve::Application& app = *clients_->application();
     const bool is_asked = is_stopping();
-    const sim::Duration grace =
-        std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
-    std::vector<serve::Input> inputs =
-        processes_->take_exits(is_asked ? serve::kCommandGrace : grace);
+    std::vector<serve::Input> inputs = processes_->take_exits(is_asked);
     if (!std::exchange(has_given_references_, true)) {
         inputs.push_back(
             {.kind = serve::Input::Kind::kReferences,
@@ -273,7 +270,7 @@ bool SessionFrontend::is_app_over() {
 }
 
 bool SessionFrontend::is_command_over() {
-    if (!processes_->take_exits(serve::kCommandGrace).empty()) {
+    if (!processes_->take_exits(true).empty()) {
         note_forced_stop();
         if (processes_->last_error()) command_failure_ = processes_->last_error();
         return true;

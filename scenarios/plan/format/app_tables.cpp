@@ -10,6 +10,7 @@
 
 #include "model/events/names.h"
 #include "model/metadata/topic_name.h"
+#include "scenarios/plan/format/settings_codec.h"
 #include "scenarios/plan/format/tables.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
@@ -23,7 +24,7 @@ constexpr std::array kUntilWords{"caught_up", "exit"};
 constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-once"};
 constexpr std::array kOrderWords{"key", "partition"};
 constexpr std::array kComparisonWords{"records", "distinct-records", "last-value-per-key"};
-constexpr std::array kServiceKindWords{"postgres"};
+constexpr std::array kServiceKindWords{"postgres", "mariadb"};
 
 struct ShellCommandCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
@@ -186,8 +187,44 @@ struct ServiceKindCodec : WordCodec<ServiceKind, kServiceKindWords> {
     static std::optional<ServiceKind> read(ParseContext& context, const Value& value) {
         if (!value.text() || sim::contains(kServiceKindWords, *value.text()))
             return EnumCodec::read(context, value);
-        return context.expect(value, R"("postgres", or a 'command' instead of 'kind')");
+        return context.expect(value, R"("postgres", "mariadb", or a 'command' instead of 'kind')");
     }
+};
+
+/// The settings of a database server. The server itself rejects the keys that it does not know.
+struct ServerSettingsCodec {
+    using type = std::map<std::string, std::string>;
+    /// These keys would move the server's data or its socket, or open it to other machines.
+    static constexpr std::string_view kOwnKeys[] = {
+        "bind_address", "data_directory",  "datadir", "listen_addresses",        "pid_file",
+        "port",         "skip_networking", "socket",  "unix_socket_directories", "user"};
+
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        if (!value.table()) return context.expect(value, "a table of the server's settings");
+        const FlatSettings flat = read_flat(context, value).value();
+        for (const auto& [key, text] : flat.settings) {
+            std::string name = key;
+            for (char& each : name)
+                each = each == '-' || each == '.'
+                           ? '_'
+                           : static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
+            if (!is_plain_word(name) || text.find('\0') != text.npos) {
+                context.reject(flat.locations.at(key),
+                               "expected a setting such as work_mem = \"8MB\"");
+            } else if (sim::contains(kOwnKeys, name)) {
+                context.reject(
+                    flat.locations.at(key),
+                    fmt::format("Assize chooses '{}'; to set it, start the server with a "
+                                "'command' instead of 'kind'",
+                                key));
+            }
+        }
+        return type(flat.settings.begin(), flat.settings.end());
+    }
+    static Value write(const type& settings) {
+        return write_settings({settings.begin(), settings.end()});
+    }
+    static Table schema(Language) { return map_schema(Table()); }
 };
 
 }  // namespace
@@ -215,6 +252,9 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
             "within",
             "how long a missing or a repeated output is waited for; default: at least 6m in "
             "virtual time"),
+        field<&D::ignores_deletes, FlagCodec>(
+            "ignore_deletes",
+            "tombstones and the delete events of change data capture do not count; default: false"),
     };
 }
 
@@ -225,9 +265,16 @@ void validate_table(ParseContext& context, const Value& value, DeliveryPlan& del
                        "'to' and 'group' contradict each other: a delivery has one output");
     } else if (!has_to && !delivery.group) {
         context.reject(value.location, "a delivery needs 'to' (a topic or a command) or 'group'");
-    } else if (delivery.order && (delivery.from_command || delivery.to_command)) {
+    } else if (delivery.order && delivery.to_command && !delivery.from &&
+               (!delivery.from_command || delivery.order == DeliveryOrder::kKey)) {
         context.reject(location_of(value, "order"),
-                       "'order' needs topics, because the lines of a command have no partitions");
+                       delivery.from_command
+                           ? R"(lines have no keys; order = "partition" compares all of them)"
+                           : "'order' needs 'from' if the output is a command");
+    } else if (delivery.ignores_deletes &&
+               (delivery.group || (!delivery.from && delivery.to.empty()))) {
+        context.reject(location_of(value, "ignore_deletes"),
+                       "'ignore_deletes' needs a topic in 'from' or 'to', and no 'group'");
     } else if (delivery.to_command && delivery.to_command == delivery.from_command) {
         context.reject(location_of(value, "to"), "expected another command than 'from'");
     } else if (delivery.group && !delivery.from) {
@@ -271,7 +318,14 @@ Fields<ResultPlan> fields_of(TableOf<ResultPlan>) {
 
 Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>) {
     return {field<&ReadyPlan::port, NumberCodec<std::int32_t, 1, 65'535>>(
-        "port", "the TCP port on which the program listens", Presence::kRequired)};
+                "port", "the TCP port on which the program listens"),
+            field<&ReadyPlan::command, ShellCommandCodec>(
+                "command", "a command that is repeated until it exits with 0")};
+}
+
+void validate_table(ParseContext& context, const Value& value, ReadyPlan&) {
+    if (!value.has("port") && !value.has("command"))
+        context.reject(value.location, "'ready' needs a 'port', a 'command' or both");
 }
 
 Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
@@ -280,11 +334,15 @@ Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
         field<&S::name, TextCodec>("name", "its name, which faults use as a target",
                                    Presence::kRequired),
         field<&S::kind, ServiceKindCodec>(
-            "kind", R"("postgres" starts the installed PostgreSQL with an empty database)"),
+            "kind",
+            R"("postgres" or "mariadb" starts the installed server with an empty database)"),
+        field<&S::config, ServerSettingsCodec>("config", "with 'kind': the settings of the server"),
         field<&S::command, ShellCommandCodec>(
             "command", "instead of 'kind': a command that stays in the foreground"),
         field<&S::ready, StructCodec<ReadyPlan>>(
-            "ready", "with 'command': its port; default: it has no port, and is ready at once"),
+            "ready", "the signs that it is ready; default with 'command': it is ready at once"),
+        field<&S::stop_within, DurationCodec<1'000'000>>(
+            "stop_within", "the time after SIGTERM at which it is killed; default: up to 30s"),
     };
 }
 
@@ -292,9 +350,11 @@ void validate_table(ParseContext& context, const Value& value, ServicePlan& serv
     if (value.has("kind") == value.has("command")) {
         context.reject(value.location, value.has("kind")
                                            ? "'kind' and 'command' contradict each other"
-                                           : R"(a service needs kind = "postgres" or a 'command')");
-    } else if (service.kind && service.ready) {
-        context.reject(location_of(value, "ready"), "'ready' is only allowed with 'command'");
+                                           : "a service needs a 'kind' or a 'command'");
+    } else if (service.kind && service.own_port()) {
+        context.reject(location_of(value, "ready"), "with 'kind', Assize chooses the port");
+    } else if (service.command && value.has("config")) {
+        context.reject(location_of(value, "config"), "'config' is only allowed with 'kind'");
     }
     if (!value.has("name")) return;
     if (!is_plain_word(service.name) || service.name.size() > 32) {
@@ -349,7 +409,10 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
         field<&A::setup, ShellCommandCodec>(
             "setup", "a command that runs once, after the services are ready"),
         field<&A::ready, StructCodec<ReadyPlan>>(
-            "ready", "the port of the application, for which 'load' waits"),
+            "ready", "the signs that the application is ready, for which 'load' waits"),
+        field<&A::stop_within, DurationCodec<1'000'000>>(
+            "stop_within",
+            "the time after SIGTERM at which it is killed, without failing the session"),
         field<&A::load, ShellCommandCodec>("load",
                                            "a command that produces the input; no fault hits it"),
         field<&A::check, ShellCommandCodec>("check",

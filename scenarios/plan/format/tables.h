@@ -127,6 +127,7 @@ Fields<SecurityPlan> fields_of(TableOf<SecurityPlan>);
 Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>);
 Fields<ResultPlan> fields_of(TableOf<ResultPlan>);
 Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>);
+void validate_table(ParseContext& context, const Value& value, ReadyPlan& ready);
 Fields<ServicePlan> fields_of(TableOf<ServicePlan>);
 Fields<AppPlan> fields_of(TableOf<AppPlan>);
 Fields<Scenario> fields_of(TableOf<Scenario>);

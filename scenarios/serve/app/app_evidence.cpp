@@ -126,7 +126,8 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
                                                           : kPartition,
              .from_listing = listing_of(*plan_, each.from_command),
              .to_listing = listing_of(*plan_, each.to_command),
-             .within = each.within});
+             .within = each.within,
+             .ignores_deletes = each.ignores_deletes});
     }
 }
 
@@ -208,9 +209,10 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
                 {printable_content(record.key), printable_content(record.value)});
         if (!plan) continue;
         auto identity = identity_in(record, *plan);
-        if (identity)
+        const std::string send = fmt::format("{}/{}", batch.producer, batch.sends[i]);
+        if (!note_deletion(batch.partition.topic, send, record) && identity)
             sent_identities_[batch.partition.topic].of(outputs.identities.emplace_back(*identity));
-        identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
+        identify(send, std::move(identity));
     }
 }
 
@@ -238,7 +240,9 @@ void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
                                    {.changed = sim::Changed::kNo});
     }
     if (const IdentityPlan* plan = identity_plan_of(topic)) {
-        if (is_simulated) identify(send, identity_in(record, *plan));
+        if (!is_simulated) return;
+        note_deletion(topic, send, record);
+        identify(send, identity_in(record, *plan));
     } else if (!is_simulated && !history_.accepted().empty()) {
         // The scenario does not say whether the accepted IDs are in the key or in the value, so try
         // both.
@@ -248,6 +252,16 @@ void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
             key && history_.was_accepted(*key) && !(value && history_.was_accepted(*value));
         identify(send, is_key ? std::move(key) : std::move(value));
     }
+}
+
+bool AppEvidence::note_deletion(const std::string& topic, std::string_view send,
+                                const model::wire::Record& record) {
+    const auto ignores_it = [&](const DeliveryPlan& each) {
+        return each.ignores_deletes && (each.from == topic || sim::contains(each.to, topic));
+    };
+    if (std::ranges::none_of(plan_->deliveries, ignores_it) || !is_deletion(record)) return false;
+    setup_.deletions.emplace(send);
+    return true;
 }
 
 const IdentityPlan* AppEvidence::identity_plan_of(const std::string& topic) const {

@@ -105,6 +105,9 @@ private:
     std::optional<std::string_view> on_line(std::string_view line);
     void on_damaged(std::int64_t line, const std::string& why);
     const IdentityPlan* identity_plan_of(const std::string& topic) const;
+    /// Returns true if the record is a deletion, and a delivery of its topic ignores these.
+    bool note_deletion(const std::string& topic, std::string_view send,
+                       const model::wire::Record& record);
     void note_result(const std::string& target, std::string_view result);
     void identify(std::string_view send, std::optional<std::string> identity);
 

@@ -80,7 +80,13 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
             if (is_read_by(group, topic.name) && names_of_members(plan, group.name).empty())
                 groups.push_back(&group);
         }
-        const bool is_written = plan.app->load || is_fed(plan, topic.name);
+        // One program may write the input of another one, which has not joined its group yet.
+        const bool is_passed_on =
+            std::ranges::count(plan.app->deliveries, topic.name, &DeliveryPlan::from) > 0 &&
+            std::ranges::any_of(topic.partitions, [](const monitor::PartitionStatus& each) {
+                return each.high_watermark > each.log_start;
+            });
+        const bool is_written = plan.app->load || is_fed(plan, topic.name) || is_passed_on;
         if (groups.empty() && !(is_wanted(clients, topic.name) && is_written)) continue;
         position.has_input = true;
         if (groups.empty() || !clients.recorder().activity().has_tried_commit())

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <csignal>
 #include <utility>
 
@@ -66,14 +67,22 @@ void AppProcesses::follow(std::uint8_t copy, const WantedState& wanted) {
     }
 }
 
+sim::Duration AppProcesses::grace_of(std::uint8_t copy) const {
+    constexpr sim::Duration kGraceOfKubernetes = sim::Duration::seconds(30);
+    return programs_.stop_within(copy).value_or(
+        std::clamp(programs_.plan().timeout, kCommandGrace, kGraceOfKubernetes));
+}
+
 // The exit codes of a failed start and of a forced stop are the codes that a shell would return.
-std::vector<Input> AppProcesses::take_exits(sim::Duration grace) {
+std::vector<Input> AppProcesses::take_exits(bool is_user_waiting) {
     std::vector<Input> exits;
     for (auto& [copy, real] : copies_) {
         if (std::exchange(real.is_skipped, false))
             exits.push_back({.kind = Input::Kind::kAppExit, .copy = copy});
         if (!real.runs) continue;
         std::optional<int> status = runner_.exit_status(copy);
+        const sim::Duration grace =
+            is_user_waiting ? std::min(kCommandGrace, grace_of(copy)) : grace_of(copy);
         if (!real.start_error.empty()) {
             status = 127;
             const std::string name = is_service(copy) ? name_of(copy) : programs_.program();
@@ -86,7 +95,9 @@ std::vector<Input> AppProcesses::take_exits(sim::Duration grace) {
             const std::string what = fmt::format("{} still ran {} after SIGTERM, and was killed",
                                                  name_of(copy), to_words(grace));
             say(what);
-            if (real.is_last) forced_stop_ = {*status, what, true};
+            if (real.is_last && !programs_.stop_within(copy))
+                forced_stop_ = {*status, what + (say_ ? "; app.stop_within allows that" : ""),
+                                true};
         }
         if (!status) continue;
         real.runs = false;

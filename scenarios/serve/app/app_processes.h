@@ -55,14 +55,16 @@ public:
     /// before the clients receive any output of the simulation.
     void follow(const Application& app);
     void follow(std::uint8_t copy, const WantedState& wanted);
-    /// Kills each process that has ignored SIGTERM for longer than `grace`. Then returns a kAppExit
-    /// input for each process that has exited since the last call.
-    std::vector<Input> take_exits(sim::Duration grace);
+    /// Kills each process that has ignored SIGTERM for too long. That is kCommandGrace if the user
+    /// is waiting. Then returns a kAppExit input for each process that has exited since the last
+    /// call.
+    std::vector<Input> take_exits(bool is_user_waiting);
 
     /// last_error() returns the most recent process exit that had an error, unless our own
     /// signal caused the exit. Application::end() tells whether that exit ended the test.
     ///
-    /// forced_stop() returns a failure if a process had to be stopped with SIGKILL at the end.
+    /// forced_stop() returns a failure if a process had to be stopped with SIGKILL at the end,
+    /// although the plan does not allow that with `stop_within`.
     const std::optional<CommandFailure>& last_error() const { return last_error_; }
     const std::optional<CommandFailure>& forced_stop() const { return forced_stop_; }
     /// Sets last_error() to the failure of a service or a task, whose output is in `log`.
@@ -85,6 +87,7 @@ private:
         if (say_) say_(line);
     }
 
+    sim::Duration grace_of(std::uint8_t copy) const;
     void on_unexpected_exit(std::uint8_t copy, int status);
     std::string name_of(std::uint8_t copy) const;
 

@@ -19,6 +19,8 @@ constexpr std::int64_t kTimeoutsForSetup = 10;
 /// A killed process has closed its port after this time.
 constexpr sim::Duration kTimeToDie = sim::Duration::milliseconds(800);
 
+constexpr sim::Duration kBetweenProbes = sim::Duration::milliseconds(200);
+
 /// Returns the line of a log that most probably says why a command has failed. It is the first one
 /// that mentions an error, or else the last one.
 std::string reason_in_log(const std::filesystem::path& log) {
@@ -97,25 +99,55 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
     for (const AppCopy& service : app.services()) {
         Readiness& state = services_.at(service.number);
         const auto running = processes_.running(service.number);
-        if (running != state.incarnation) state = {running, runner_.elapsed()};
-        if (running && !state.is_ready) state.is_ready = programs_.is_ready(service.number);
-        programs_.relay().set_open(service.number - kFirstService, state.is_ready);
+        const ServicePlan& plan = plan_.services.at(service.number - kFirstService);
+        if (running != state.incarnation) {
+            state = {running, runner_.elapsed()};
+            end_probe(service.number);
+        }
+        if (running && !state.is_listening)
+            state.is_listening = programs_.is_listening(service.number);
+        programs_.relay().set_open(service.number - kFirstService, state.is_listening);
+        if (state.is_listening && !state.is_ready)
+            state.is_ready = passes_probe(service.number, plan.ready);
         if (!running && !app.end() && runner_.elapsed() - state.since > kTimeToDie &&
-            plan_.services.at(service.number - kFirstService).ready &&
-            programs_.is_ready(service.number))
+            plan.own_port() && programs_.is_listening(service.number))
             survivors_.insert(programs_.name_of(service.number));
         state.is_paused = running && service.process->paused();
         if (state.is_paused) state.since = runner_.elapsed();
         if (!running || state.is_ready || app.end() ||
             runner_.elapsed() - state.since <= plan_.timeout)
             continue;
-        processes_.fail({static_cast<int>(ExitCode::kUnavailable),
-                         fmt::format("{} was not ready after {}, which is the timeout of [app]",
-                                     programs_.name_of(service.number), to_words(plan_.timeout))},
-                        programs_.log_of(service.number));
+        processes_.fail(
+            {static_cast<int>(ExitCode::kUnavailable),
+             fmt::format("{} was not ready after {}, which is the timeout of [app]{}",
+                         programs_.name_of(service.number), to_words(plan_.timeout),
+                         state.is_listening ? "; its command in 'ready' never succeeded" : "")},
+            programs_.log_of(state.is_listening ? kReadyTask : service.number));
         failure = Application::input_of({model::AppEnd::kFailed, false});
     }
     return failure;
+}
+
+/// The programs take turns, because they share one task.
+bool AppStages::passes_probe(std::uint8_t program, const std::optional<ReadyPlan>& ready) {
+    if (!ready || !ready->command) return true;
+    if (!probe_) probe_ = Probe{program};
+    if (probe_->program != program) return false;
+    if (probe_->failed_at) {
+        if (runner_.elapsed() - *probe_->failed_at >= kBetweenProbes) probe_.reset();
+        return false;
+    }
+    const auto ended = run_task(kReadyTask, *ready->command, {});
+    if (!ended) return false;
+    probe_->failed_at = runner_.elapsed();
+    if (ended->status == 0) probe_.reset();
+    return ended->status == 0;
+}
+
+void AppStages::end_probe(std::uint8_t program) {
+    if (!probe_ || probe_->program != program) return;
+    probe_.reset();
+    if (tasks_.erase(kReadyTask) > 0) runner_.signal(kReadyTask, SIGKILL);
 }
 
 bool AppStages::are_services_ready() const {
@@ -161,7 +193,11 @@ void AppStages::begin_test() {
 }
 
 std::vector<Input> AppStages::run_test(AppWatch& watch) {
-    if (!has_load_ended_ && (tasks_.contains(kLoadTask) || programs_.is_app_ready())) {
+    constexpr std::uint8_t kFirstCopy = 1;
+    const bool awaits_app = !has_load_ended_ && !tasks_.contains(kLoadTask);
+    if (awaits_app && !programs_.is_app_listening()) {
+        end_probe(kFirstCopy);
+    } else if (!has_load_ended_ && (!awaits_app || passes_probe(kFirstCopy, plan_.ready))) {
         const auto ended = run_task(kLoadTask, *plan_.load, model::AppCommand::kLoad);
         has_load_ended_ = ended.has_value();
         if (ended) return {ended->to_input()};
@@ -180,7 +216,8 @@ std::vector<Input> AppStages::run_last_commands(const Application& app) {
     if (std::ranges::any_of(app.copies(), &AppCopy::runs)) return {};
     if (!ended_at_) ended_at_ = runner_.elapsed();
     // The end of the test has ended all faults, so a service may be starting again.
-    const bool has_begun = has_listed_at_end_ || !tasks_.empty() || !listed_.empty();
+    const bool has_begun = has_listed_at_end_ || tasks_.contains(kListingTask) ||
+                           tasks_.contains(kCheckTask) || !listed_.empty();
     const bool may_recover = app.end()->reason != model::AppEnd::kFailed;
     if (!has_begun && may_recover && !are_services_ready() &&
         runner_.elapsed() - *ended_at_ <= plan_.timeout)
@@ -249,6 +286,7 @@ std::optional<CommandOutcome> AppStages::run_task(std::uint8_t number, const std
 void AppStages::kill_tasks() {
     for (const auto& [number, task] : std::exchange(tasks_, {})) runner_.signal(number, SIGKILL);
     listed_.clear();
+    probe_.reset();
 }
 
 }  // namespace assize::scenarios::serve

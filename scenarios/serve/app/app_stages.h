@@ -53,10 +53,20 @@ private:
     struct Readiness {
         std::optional<sim::IncarnationId> incarnation = std::nullopt;
         sim::Duration since = sim::Duration::zero();
+        bool is_listening = false;
         bool is_ready = false;
         bool is_paused = false;
     };
 
+    /// A program whose ReadyPlan::command is running, or waits for its next try.
+    struct Probe {
+        std::uint8_t program;
+        std::optional<sim::Duration> failed_at = std::nullopt;
+    };
+
+    /// Returns true if a program has no command for readiness, or if that has just succeeded.
+    bool passes_probe(std::uint8_t program, const std::optional<ReadyPlan>& ready);
+    void end_probe(std::uint8_t program);
     /// Returns an input that ends the test if a service has not become ready in time.
     std::optional<Input> watch_services(const Application& app);
     bool are_services_ready() const;
@@ -81,6 +91,7 @@ private:
     std::map<std::uint8_t, Readiness> services_;
     std::map<std::uint8_t, Task> tasks_;  // The tasks that run.
     Listings listed_;                     // The listings that have ended in the current round.
+    std::optional<Probe> probe_;
     bool has_load_ended_ = !plan_.load;
     std::optional<sim::Duration> ended_at_;  // The time at which the last copy had exited.
     bool has_listed_at_end_ = false;

@@ -7,15 +7,14 @@
 
 #include <cstdlib>
 #include <fstream>
+#include <optional>
 #include <sstream>
 #include <utility>
 #include <vector>
 
 #include "model/config/words.h"
 #include "reports/words/quoting.h"
-#include "scenarios/kafka/nodes/distribution.h"
 #include "sim/native/os/input_file.h"
-#include "sim/running_hash.h"
 
 namespace assize::scenarios::serve {
 
@@ -23,7 +22,8 @@ namespace {
 
 using Folder = std::filesystem::path;
 
-/// The settings that make a server cheap to start and to leave idle.
+/// The settings that make a server cheap to start and to leave idle, and that change data capture
+/// and two-phase commit need.
 constexpr std::string_view kPostgresSettings = R"(
 listen_addresses = ''
 unix_socket_directories = '.'
@@ -34,6 +34,8 @@ shared_buffers = 16MB
 dynamic_shared_memory_type = mmap
 bgwriter_delay = 10s
 log_checkpoints = off
+wal_level = logical
+max_prepared_transactions = 20
 timezone = 'UTC'
 log_timezone = 'UTC'
 )";
@@ -48,6 +50,14 @@ bool has_postgres(const Folder& folder) {
            access((folder / "initdb").c_str(), X_OK) == 0;
 }
 
+/// Root may have an installation, such as one of conda, in a folder that only root can enter.
+bool is_open_to_user(const Folder& folder) {
+    struct stat status{};
+    return !user_for_postgres() ||
+           (stat(folder.c_str(), &status) == 0 && (status.st_mode & S_IXOTH) != 0 &&
+            (!folder.has_relative_path() || is_open_to_user(folder.parent_path())));
+}
+
 void give_to_user(const Folder& folder, std::optional<uid_t> user) {
     if (!user) return;
     // If this fails, the server says in its log which file it cannot use.
@@ -55,14 +65,6 @@ void give_to_user(const Folder& folder, std::optional<uid_t> user) {
     std::error_code ignored;
     for (const auto& each : std::filesystem::recursive_directory_iterator(folder, ignored))
         result = lchown(each.path().c_str(), *user, *user);
-}
-
-sim::Result<void, std::string> copy_database(const Folder& from, const Folder& to) {
-    std::error_code error;
-    std::filesystem::copy(from, to, std::filesystem::copy_options::recursive, error);
-    if (!error) return {};
-    return sim::Failure(fmt::format("cannot copy the database {} to {}: {}", from.string(),
-                                    to.string(), error.message()));
 }
 
 /// Runs initdb in a temporary folder. If it runs as another user, that user may have no access to
@@ -83,16 +85,6 @@ sim::Result<void, std::string> create_database(const Folder& programs, const Fol
     return copy_database(*work / "data", into);
 }
 
-/// Returns the place of the empty database in the cache, which changes with the installation.
-Folder place_of_database(const Folder& programs) {
-    struct stat server{};
-    stat((programs / "postgres").c_str(), &server);
-    sim::RunningHash hash;
-    hash.add(std::string_view(fmt::format("{} {} {} {}", programs.string(), server.st_size,
-                                          server.st_mtime, kPostgresSettings)));
-    return real::cache_folder() / fmt::format("postgres-{:016x}", hash.value());
-}
-
 }  // namespace
 
 sim::Result<std::filesystem::path, std::string> find_postgres() {
@@ -106,11 +98,20 @@ sim::Result<std::filesystem::path, std::string> find_postgres() {
         folders.emplace_back(fmt::format("/usr/lib/postgresql/{}/bin", release));
         folders.emplace_back(fmt::format("/usr/pgsql-{}/bin", release));
     }
+    std::optional<Folder> closed;
     for (const Folder& each : folders) {
         // A folder of PATH may have only links to some of the programs.
         std::error_code error;
         const Folder own = std::filesystem::canonical(each / "postgres", error).parent_path();
-        if (each.is_absolute() && !error && has_postgres(own)) return own;
+        if (!each.is_absolute() || error || !has_postgres(own)) continue;
+        if (is_open_to_user(own)) return own;
+        closed = own;
+    }
+    if (closed) {
+        return sim::Failure(
+            fmt::format("PostgreSQL refuses to run as root, and the user nobody cannot enter {}; "
+                        "run Assize as another user, or run `apt-get install postgresql`",
+                        closed->string()));
     }
     return sim::Failure(
         fmt::format("PostgreSQL is not installed{}; run `sudo apt-get install postgresql`, or set "
@@ -118,31 +119,30 @@ sim::Result<std::filesystem::path, std::string> find_postgres() {
                     chosen ? fmt::format(" in {}", chosen) : ""));
 }
 
-sim::Result<std::unique_ptr<Postgres>, std::string> Postgres::create(os::PrivateFolder folder,
-                                                                     Time time) {
-    std::unique_ptr<Postgres> made(new Postgres);
-    made->programs_ = TRY(find_postgres());
-    made->short_path_ = os::with_short_path(folder);
-    made->time_ = time;
-    const Folder empty = place_of_database(made->programs_);
-    TRY(real::make_once(
-        empty, [&](const Folder& into) { return create_database(made->programs_, into); }));
-    TRY(copy_database(empty, *folder));
+sim::Result<void, std::string> Postgres::create() {
+    programs_ = TRY(find_postgres());
+    TRY(copy_from_cache(programs_ / "postgres", kPostgresSettings,
+                        [&](const Folder& into) { return create_database(programs_, into); }));
     std::error_code ignored;
-    std::filesystem::create_symlink(fmt::format(".s.PGSQL.{}", kPort),
-                                    fmt::format("{}:{}", made->address(), kPort), ignored);
-    if (time == Time::kReal) give_to_user(*folder, user_for_postgres());
-    return made;
+    std::filesystem::create_symlink(fmt::format(".s.PGSQL.{}", usual_port()),
+                                    fmt::format("{}:{}", address(), usual_port()), ignored);
+    // The short path may be a link.
+    if (time() == Time::kReal) give_to_user(folder() / ".", user_for_postgres());
+    return {};
+}
+
+std::string Postgres::url(std::string_view host_and_port) const {
+    return fmt::format("postgresql://postgres@{}/postgres", host_and_port);
 }
 
 void Postgres::prepare_start(ProgramSpec& spec) const {
     std::error_code ignored;
-    std::filesystem::remove(*short_path_ / "postmaster.pid", ignored);
-    std::filesystem::remove(*short_path_ / fmt::format(".s.PGSQL.{}.lock", kPort), ignored);
+    std::filesystem::remove(folder() / "postmaster.pid", ignored);
+    std::filesystem::remove(folder() / fmt::format(".s.PGSQL.{}.lock", usual_port()), ignored);
     // After SIGTERM, the server would wait for its clients. A service manager sends SIGINT instead.
     spec.words.back() = fmt::format(
-        R"({} -D "$ASSIZE_SERVICE_DIR" -p {} & trap 'kill -INT $!; wait $!; exit' TERM; wait $!)",
-        reports::for_shell((programs_ / "postgres").string()), kPort);
+        R"({}{} -D "$ASSIZE_SERVICE_DIR" -p {} & trap 'kill -INT $!; wait $!; exit' TERM; wait $!)",
+        reports::for_shell((programs_ / "postgres").string()), own_options(), usual_port());
     spec.working_folder = "/";
     spec.user = user_for_postgres();
 }
@@ -150,7 +150,7 @@ void Postgres::prepare_start(ProgramSpec& spec) const {
 /// Source: "The postmaster.pid file" in PostgreSQL's src/include/utils/pidfile.h.
 bool Postgres::is_ready() const {
     constexpr std::size_t kSharedMemoryLine = 6, kStatusLine = 7;
-    std::ifstream file(*short_path_ / "postmaster.pid");
+    std::ifstream file(folder() / "postmaster.pid");
     std::vector<std::string> lines;
     for (std::string line; std::getline(file, line);) lines.push_back(line);
     if (lines.size() <= kStatusLine || !lines[kStatusLine].starts_with("ready")) return false;
@@ -158,7 +158,7 @@ bool Postgres::is_ready() const {
     // with the last process. In virtual time, the segment ends with its namespace.
     std::uint64_t key = 0;
     int segment = -1;
-    if (time_ == Time::kReal && std::istringstream(lines[kSharedMemoryLine]) >> key >> segment)
+    if (time() == Time::kReal && std::istringstream(lines[kSharedMemoryLine]) >> key >> segment)
         shmctl(segment, IPC_RMID, nullptr);
     return true;
 }

@@ -12,6 +12,8 @@
 
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/plan/permissions.h"
+#include "scenarios/serve/app/mariadb.h"
+#include "scenarios/serve/app/postgres.h"
 #include "sim/native/supervisor/sandbox.h"
 
 namespace assize::scenarios::serve {
@@ -60,8 +62,10 @@ sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app) {
                       fmt::format("app.folder: the commands run in {}, which is not a folder here",
                                   app->folder)});
     }
-    if (std::ranges::count(app->services, ServiceKind::kPostgres, &ServicePlan::kind) > 0)
-        TRY(find_postgres().map_error(unavailable));
+    for (const ServicePlan& each : app->services) {
+        if (each.kind == ServiceKind::kPostgres) TRY(find_postgres().map_error(unavailable));
+        if (each.kind == ServiceKind::kMariaDb) TRY(find_mariadb().map_error(unavailable));
+    }
     return {};
 }
 
@@ -80,9 +84,9 @@ void warn_of_inherited_urls(const std::optional<AppPlan>& app) {
 }
 
 bool has_fixed_port(const AppPlan& app) {
-    return app.ready || std::ranges::any_of(app.services, [](const ServicePlan& each) {
-               return each.ready.has_value();
-           });
+    return (app.ready && app.ready->port) ||
+           std::ranges::any_of(app.services,
+                               [](const ServicePlan& each) { return each.own_port().has_value(); });
 }
 
 sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const std::optional<AppPlan>& app,
@@ -93,10 +97,10 @@ sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const std::opti
     made->command_ = std::move(command);
     made->sockets_ = std::move(sockets);
     for (const ServicePlan& each : made->app_.services) TRY(made->add_service(each));
-    if (made->app_.ready && made->is_app_ready()) {
+    if (made->app_.ready && made->app_.ready->port && made->is_app_listening()) {
         return sim::Failure(unavailable(
             fmt::format("another program listens on port {}, which is the port of the application",
-                        made->app_.ready->port)));
+                        *made->app_.ready->port)));
     }
     return made;
 }
@@ -111,14 +115,19 @@ sim::Result<void, LoadError> Programs::add_service(const ServicePlan& plan) {
     if (!plan.has_port()) return {};
     std::uint16_t usual_port = 0;
     if (plan.kind) {
-        const auto clock = sockets_ ? Postgres::Time::kVirtual : Postgres::Time::kReal;
-        service.postgres = TRY(Postgres::create(service.folder, clock).map_error(unavailable));
-        service.address = service.postgres->address();
-        service.port = usual_port = Postgres::kPort;
+        const auto clock = sockets_ ? Database::Time::kVirtual : Database::Time::kReal;
+        if (plan.kind == ServiceKind::kPostgres) {
+            service.database = std::make_unique<Postgres>(plan, service.folder, clock);
+        } else {
+            service.database = std::make_unique<MariaDb>(plan, service.folder, clock);
+        }
+        TRY(service.database->create().map_error(unavailable));
+        service.address = service.database->address();
+        service.port = usual_port = service.database->usual_port();
         while (sockets_ && os::is_listened_on(local(kLoopback), usual_port)) ++usual_port;
     } else {
         service.address = sockets_ ? local(supervisor::kMovedAddress) : kLoopback;
-        service.port = usual_port = static_cast<std::uint16_t>(plan.ready->port);
+        service.port = usual_port = static_cast<std::uint16_t>(*plan.own_port());
         // Otherwise the application and the faults would use a server that Assize has not started.
         if (os::is_listened_on(local(kLoopback), service.port)) {
             return sim::Failure(unavailable(
@@ -132,7 +141,7 @@ sim::Result<void, LoadError> Programs::add_service(const ServicePlan& plan) {
     publish(plan, service, port.port());
     relay_.add(static_cast<std::uint8_t>(services_.size() - 1),
                {std::move(port), service.address, service.port,
-                plan.kind ? ServiceProtocol::kPostgres : ServiceProtocol::kUnknown});
+                plan.kind ? service.database->protocol() : ServiceProtocol::kUnknown});
     return {};
 }
 
@@ -141,16 +150,24 @@ void Programs::publish(const ServicePlan& plan, const Service& service, std::uin
     auto& variables = shared_.environment;
     variables[variable_of(plan, "HOST")] = kLoopback;
     variables[variable_of(plan, "PORT")] = std::to_string(port);
-    if (!service.postgres) return;
-    const std::string url = fmt::format("postgresql://postgres@{}:{}/postgres", kLoopback, port);
+    if (!service.database) return;
+    const std::string url = service.database->url(fmt::format("{}:{}", kLoopback, port));
     variables[variable_of(plan, "URL")] = url;
     // The usual variables stay with the first database.
+    variables.emplace("DATABASE_URL", url);
+    if (plan.kind == ServiceKind::kPostgres) publish_postgres(port);
+}
+
+void Programs::publish_postgres(std::uint16_t port) {
+    auto& variables = shared_.environment;
     variables.insert({{"PGHOST", kLoopback},
                       {"PGPORT", std::to_string(port)},
                       {"PGUSER", "postgres"},
                       {"PGDATABASE", "postgres"},
-                      {"DATABASE_URL", url},
                       {"PSQLRC", "/dev/null"}});
+    // On Debian, the psql in PATH is a script that needs several times as long as psql itself.
+    if (const char* path = std::getenv("PATH"))
+        path_of_tasks_ = fmt::format("{}:{}", find_postgres().value_or("/usr/bin").string(), path);
     // An inherited variable could lead a client of PostgreSQL to another server.
     shared_.hidden_variables = inherited_variables();
     std::erase_if(shared_.hidden_variables, [&](const auto& each) {
@@ -159,7 +176,7 @@ void Programs::publish(const ServicePlan& plan, const Service& service, std::uin
 }
 
 std::string Programs::name_of(std::uint8_t program) const {
-    constexpr std::array kTaskNames{"setup", "load", "listing", "check"};
+    constexpr std::array kTaskNames{"setup", "load", "listing", "check", "ready"};
     if (is_task(program)) return kTaskNames.at(program - kSetupTask);
     return is_service(program) ? app_.services.at(program - kFirstService).process()
                                : name_of_copy(program);
@@ -192,9 +209,9 @@ ProgramSpec Programs::prepare_start(std::uint8_t program) {
     const Service& service = services_.at(program - kFirstService);
     ProgramSpec spec = in_shell(program, plan.command.value_or(""));
     spec.own_folder = *service.folder;
-    if (service.postgres) {
-        service.postgres->prepare_start(spec);
-    } else if (plan.ready) {
+    if (service.database) {
+        service.database->prepare_start(spec);
+    } else if (plan.own_port()) {
         // The service may use the variable to choose its port, so it must not get the relay's.
         spec.environment[variable_of(plan, "PORT")] = std::to_string(service.port);
         spec.moved_port = service.port;
@@ -207,24 +224,24 @@ ProgramSpec Programs::prepare_task(std::uint8_t task, const std::string& command
     std::error_code ignored;
     std::filesystem::remove(spec.log, ignored);
     if (task == kListingTask) spec.standard_output = logs_ / "listing.txt";
-    // On Debian, the psql in PATH is a script that needs several times as long as psql itself.
-    const Service* database =
-        sim::find_where(services_, [](const Service& each) { return each.postgres != nullptr; });
-    if (const char* path = std::getenv("PATH"); path && database)
-        spec.environment["PATH"] =
-            fmt::format("{}:{}", database->postgres->programs().string(), path);
+    if (!path_of_tasks_.empty()) spec.environment["PATH"] = path_of_tasks_;
     return spec;
 }
 
-bool Programs::is_ready(std::uint8_t service) {
+bool Programs::is_listening(std::uint8_t service) {
     const Service& own = services_.at(service - kFirstService);
-    if (own.postgres) return own.postgres->is_ready();
+    if (own.database) return own.database->is_ready();
     return own.port == 0 || os::is_listened_on(own.address, own.port);
 }
 
-bool Programs::is_app_ready() const {
-    if (!app_.ready) return true;
-    const auto port = static_cast<std::uint16_t>(app_.ready->port);
+std::optional<sim::Duration> Programs::stop_within(std::uint8_t program) const {
+    return is_service(program) ? app_.services.at(program - kFirstService).stop_within
+                               : app_.stop_within;
+}
+
+bool Programs::is_app_listening() const {
+    if (!app_.ready || !app_.ready->port) return true;
+    const auto port = static_cast<std::uint16_t>(*app_.ready->port);
     return os::is_listened_on(local(kLoopback), port) ||
            (sockets_ && os::is_listened_on(local("0.0.0.0"), port));
 }

@@ -11,14 +11,15 @@
 #include "scenarios/plan/app_plan.h"
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/serve/app/command_runner.h"
-#include "scenarios/serve/app/postgres.h"
+#include "scenarios/serve/app/database.h"
 #include "scenarios/serve/sockets/service_relay.h"
 #include "sim/native/os/private_folder.h"
 
 namespace assize::scenarios::serve {
 
 /// Checks that the commands of a scenario may run, and that its services are installed.
-/// Fails: --allow-commands is missing. The message lists the commands. Or see find_postgres().
+/// Fails: --allow-commands is missing. The message lists the commands. Or a server is not
+/// installed.
 sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app);
 
 /// Prints the names of the inherited variables that end in _URL. In real time, they can lead an
@@ -52,16 +53,18 @@ public:
     /// Empties the log of the task.
     ProgramSpec prepare_task(std::uint8_t task, const std::string& command);
 
+    /// Returns true if a service accepts connections, or has no port.
     /// Requires: The real process of the service runs.
-    bool is_ready(std::uint8_t service);
+    bool is_listening(std::uint8_t service);
     /// Returns true if the application listens on the port of AppPlan::ready, or has no such port.
-    bool is_app_ready() const;
+    bool is_app_listening() const;
+    std::optional<sim::Duration> stop_within(std::uint8_t program) const;
     ServiceRelay& relay() { return relay_; }
 
 private:
     struct Service {
         os::PrivateFolder folder;
-        std::unique_ptr<Postgres> postgres = nullptr;
+        std::unique_ptr<Database> database = nullptr;
         std::string address = {};  // See os::is_listened_on().
         std::uint16_t port = 0;
     };
@@ -69,6 +72,7 @@ private:
     Programs() = default;
     sim::Result<void, LoadError> add_service(const ServicePlan& plan);
     void publish(const ServicePlan& plan, const Service& service, std::uint16_t port);
+    void publish_postgres(std::uint16_t port);
     ProgramSpec in_shell(std::uint8_t program, const std::string& command) const;
     std::string local(const char* address) const;
 
@@ -77,7 +81,8 @@ private:
     os::PrivateFolder sockets_;
     std::filesystem::path logs_;
     std::vector<Service> services_;
-    ProgramSpec shared_;  // It has the variables that all programs get.
+    ProgramSpec shared_;         // It has the variables that all programs get.
+    std::string path_of_tasks_;  // Their PATH, unless it is empty.
     ServiceRelay relay_;
 };
 

@@ -69,6 +69,27 @@ std::optional<std::string> identity_in(const model::wire::Record& record,
     return printable_identity(part->text());
 }
 
+bool is_deletion(const model::wire::Record& record) {
+    if (!record.value) return true;
+    const std::string_view text = record.value->text();
+    simdjson::dom::parser parser;
+    simdjson::dom::element event;
+    if (parser.parse(text.data(), text.size()).get(event)) return false;
+    if (simdjson::dom::element payload;
+        !event["schema"].error() && !event["payload"].get(payload)) {
+        if (payload.is_null()) return true;
+        event = payload;
+    }
+    const auto has = [&](const char* field, std::string_view wanted) {
+        std::string_view found;
+        return !event[field].get(found) && found == wanted;
+    };
+    // The event of a TRUNCATE has no row "after" either.
+    if (!event["after"].error() && event["after"].is_null())
+        return has("op", "d") || (event["op"].error() && event["before"].is_object());
+    return has("__deleted", "true");
+}
+
 std::string printable_content(const std::optional<model::wire::Bytes>& bytes) {
     if (!bytes) return "(null)";
     const std::string_view text = bytes->text();

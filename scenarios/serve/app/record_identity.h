@@ -20,6 +20,11 @@ std::string printable_identity(std::string_view bytes);
 /// equals 41 but not 41.0.
 std::optional<std::string> identity_in(const model::wire::Record& record, const IdentityPlan& plan);
 
+/// Returns true for a tombstone, and for a delete event of Debezium in JSON. Such an event has a
+/// null in "after", or it is unwrapped and has "__deleted". It may be inside the "payload" of a
+/// converter with schemas.
+bool is_deletion(const model::wire::Record& record);
+
 /// Returns the printable form of a key or a value for the comparison of results. A null gives
 /// "(null)". The usual serializers of integers give a text such as "20 (int64)".
 std::string printable_content(const std::optional<model::wire::Bytes>& bytes);

@@ -88,6 +88,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
     if (!header) return exchange;
     exchange.header = *header;
+    exchange.program = program;
     exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket},
                                          content_of(sent), simulation_.now());
     if (!exchange.note.member.empty() && program)
@@ -270,6 +271,8 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
             exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
         activity_.on_fetched(exchange.note, ranges, simulation_.now());
         for (const FetchedRange& each : ranges) {
+            if (protocol_ && exchange.program && each.after_last_record > 0)
+                protocol_->on_read(exchange.program->name(), each.partition);
             if (each.has_failed) note(Reported::kFetchFailed, exchange, each.partition, each.from);
         }
     } else if (exchange.transactions && received.first_error() == wire::ErrorCode::kNone) {

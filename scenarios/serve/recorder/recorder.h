@@ -43,6 +43,7 @@ struct Exchange {
     std::vector<Attempt> attempts = {};    // Set for a Produce request.
     ObservedConsumer* consumer = nullptr;  // Set for a Fetch request, together with `fetch`.
     model::wire::FetchRequest fetch = {};
+    const sim::Process* program = nullptr;  // The copy or the service that has sent it, if any.
     /// Set for an EndTxn request, together with `ending`.
     ObservedTransactions* transactions = nullptr;
     ObservedTransactions::Ending ending = {};

@@ -98,8 +98,8 @@ void ServiceRelay::receive(SocketId socket, Link& link, LinkEnd from, std::vecto
     if (own.has_closed) return inputs.push_back({Input::Kind::kServiceClose, socket, side});
     other.held.emplace_back(bytes);
     other.held_bytes += bytes.size();
-    const ServiceCommand named =
-        from == LinkEnd::kClient ? link.commands.on_request(bytes) : link.commands.on_response();
+    const ServiceCommand named = from == LinkEnd::kClient ? link.commands.on_request(bytes)
+                                                          : link.commands.on_response(bytes);
     const std::string label = named.command + "\n" + named.text;
     inputs.push_back({Input::Kind::kServiceMessage, socket, side,
                       model::wire::Bytes::copy_of(std::as_bytes(std::span(label)))});

@@ -19,6 +19,8 @@ assize_script_test(serve_hostile SCRIPT hostile_test.py LABEL serve ARGUMENTS $<
 assize_script_test(serve_virtual_time SCRIPT virtual_time_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>
                    SLOW "*.test_a_hunt_prints_*")
+assize_script_test(serve_systems SCRIPT systems_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "Slow*")
 assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>
                    SLOW "*.test_a_hunt_finds_*"

@@ -14,41 +14,10 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from serving import DEBIAN_PYTHON, PROGRAM, ROOT, ServeTest, assize, property_of, violated
+from service_sessions import CONSUMER, FEED, Sessions
+from serving import DEBIAN_PYTHON, PROGRAM, ROOT, assize, property_of, violated
 
 BILLING = ROOT / "docs/examples/services/billing"
-FEED = """
-[[topic]]
-name = "orders"
-[[producer]]
-topic = "orders"
-rate = 20
-records = 20
-key = "{n}"
-value = "{n}"
-[cluster.config]
-"group.initial.rebalance.delay.ms" = 0
-"""
-# It calls handle(), which a test defines, for each order, and tick() all the time.
-CONSUMER = """
-import os, socket, time
-from confluent_kafka import Consumer, Producer
-servers = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
-source = os.environ.get("FROM", "orders")
-consumer, producer = Consumer({**servers, "group.id": source, "auto.offset.reset": "earliest",
-    "enable.auto.commit": False, "session.timeout.ms": 6000}), Producer(servers)
-def send(topic, value, key=None):
-    producer.produce(topic, value, key or value)
-    producer.flush()
-def tick(): pass
-%s
-consumer.subscribe([source])
-while True:
-    if (record := consumer.poll(0.5)) is not None and not record.error():
-        handle(record.value())
-        consumer.commit(record, asynchronous=False)
-    tick()
-"""
 PIPELINE = """
 [app]
 identity = { orders = "key", invoices = "key" }
@@ -63,30 +32,6 @@ CRASH = '[[fault]]\ncrash = "app"\nwhen = { request = "OffsetCommit", nth = 7 }\
 def free_port() -> int:
     with socket.create_server(("127.0.0.1", 0)) as free:
         return free.getsockname()[1]
-
-
-class Sessions(ServeTest):
-    def session(self, exit_code: int, scenario: str, *arguments) -> dict:
-        (self.folder / "app.toml").write_text(scenario)
-        self.done = assize("serve", self.folder / "app.toml", "--allow-commands", "--json",
-                           "--port", 0, "--out", self.folder / "out", *self.options, *arguments)
-        self.assertEqual(self.done.returncode, exit_code,
-                         self.done.stderr + self.done.stdout[:3000])
-        return json.loads(self.done.stdout or "{}")
-
-    def consume(self, exit_code: int, scenario: str, handler: str, *options) -> dict:
-        return self.session(exit_code, scenario + FEED, "--virtual-time", *options, "--",
-                            DEBIAN_PYTHON, "-c", CONSUMER % handler)
-
-    def events(self, verdict: dict, kind: str) -> list:
-        log = assize("log", verdict["folder"], "--kind", kind, "--json")
-        return json.loads(log.stdout)["events"]
-
-    def text_of(self, verdict: dict) -> str:
-        """Returns the report of a replay, which must have the session's trace."""
-        again = assize("replay", verdict["folder"], *self.options)
-        self.assertNotEqual(again.returncode, 3, again.stdout)
-        return " ".join(again.stdout.split())
 
 
 class Postgres(Sessions):
@@ -569,7 +514,7 @@ class BadInput(Sessions):
     def test_a_mistake_is_reported_with_its_line(self):
         db = '[[app.service]]\nname = "db"\nkind = "postgres"\n[[fault]]\n'
         for text, line, words in (
-                ('[[app.service]]\nname = "db"\n', 1, "needs kind"),
+                ('[[app.service]]\nname = "db"\n', 1, "needs a 'kind'"),
                 ('[[app.service]]\nname = "db"\nkind = "mysql"\n', 3, "postgres.*'command'"),
                 ('[[app.delivery]]\nto = "psql -c x"\nguarantee = "at-most-once"', 2, "command = "),
                 ('[[app.service]]\nname = "brokers"\ncommand = "x"\n', 2, "another target"),

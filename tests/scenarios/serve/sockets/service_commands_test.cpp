@@ -29,8 +29,69 @@ TEST(ServiceCommands,
     const ServiceCommand insert{"INSERT", "insert into t values (***)"};
     EXPECT_EQ(commands.on_request(query.substr(0, 9)), ServiceCommand());
     EXPECT_EQ(commands.on_request(query.substr(9)), insert);
-    EXPECT_EQ(commands.on_response(), insert);
-    EXPECT_EQ(commands.on_response(), ServiceCommand());
+    EXPECT_EQ(commands.on_response(postgres_frame("C", "INSERT 0 1\0"s)), insert);
+    EXPECT_EQ(commands.on_response(postgres_frame("Z", "I")), ServiceCommand());
+}
+
+TEST(ServiceCommands, a_notice_or_a_row_is_not_the_response_of_postgres) {
+    ServiceCommands commands = logged_in_to_postgres();
+    commands.on_request(postgres_frame("Q", "COMMIT\0"s));
+    const std::string end = postgres_frame("C", "COMMIT\0"s) + postgres_frame("Z", "I");
+    EXPECT_EQ(commands.on_response(postgres_frame("2", "") + postgres_frame("N", "ZCZC")).command,
+              "");
+    EXPECT_EQ(commands.on_response(postgres_frame("D", "Z") + end.substr(0, 3)).command, "");
+    EXPECT_EQ(commands.on_response(end.substr(3) + postgres_frame("A", "")).command, "COMMIT");
+}
+
+std::string mysql_packet(char number, const std::string& body) {
+    return static_cast<char>(body.size()) + "\0\0"s + number + body;
+}
+
+ServiceCommands logged_in_to_mysql() {
+    ServiceCommands commands(ServiceProtocol::kMySql);
+    EXPECT_EQ(commands
+                  .on_response(mysql_packet(0,
+                                            "\x0a"
+                                            "greeting"))
+                  .command,
+              "");
+    EXPECT_EQ(commands.on_request(mysql_packet(1, "\3root\0secret"s)).text, "connect");
+    EXPECT_EQ(commands.on_response(mysql_packet(2, "\0\0\0"s)).command, "CONNECT");
+    return commands;
+}
+
+TEST(ServiceCommands, a_query_of_mysql_shows_nothing_behind_its_first_quote) {
+    ServiceCommands commands = logged_in_to_mysql();
+    for (const char* value : {R"('it\'s secret')", R"("secret")", R"('\', 'secret')"}) {
+        const std::string query =
+            mysql_packet(0, "\3# orm\ninsert into `t` values (7, "s + value + ")");
+        EXPECT_EQ(commands.on_request(query.substr(0, 9)), ServiceCommand());
+        EXPECT_EQ(commands.on_request(query.substr(9)).text, "insert into t values (***, ***");
+        EXPECT_EQ(commands.on_response(mysql_packet(1, "\0\1\0"s)).command, "INSERT");
+    }
+}
+
+TEST(ServiceCommands, a_prepared_statement_of_mysql_is_found_by_its_id) {
+    ServiceCommands commands = logged_in_to_mysql();
+    const auto prepared = [](char id) {
+        return mysql_packet(1, "\0"s + id + std::string(10, '\0'));
+    };
+    EXPECT_EQ(commands
+                  .on_request(mysql_packet(0,
+                                           "\x16"
+                                           "DELETE FROM t"))
+                  .command,
+              "");
+    EXPECT_EQ(commands.on_response(prepared(5)).command, "");
+    // MariaDB's clients execute the latest statement without waiting for its id.
+    const std::string both = mysql_packet(0,
+                                          "\x16"
+                                          "UPDATE t") +
+                             mysql_packet(0, "\x17\xff\xff\xff\xff");
+    EXPECT_EQ(commands.on_request(both).command, "UPDATE");
+    EXPECT_EQ(commands.on_response(prepared(6)).command, "");
+    EXPECT_EQ(commands.on_response(mysql_packet(1, "\0\1\0"s)).command, "UPDATE");
+    EXPECT_EQ(commands.on_request(mysql_packet(0, "\x17\5\0\0\0"s)).command, "DELETE");
 }
 
 TEST(ServiceCommands, a_prepared_statement_is_named_each_time_that_it_is_executed) {
@@ -46,7 +107,7 @@ TEST(ServiceCommands, another_protocol_shows_only_a_leading_word) {
     ServiceCommands commands(ServiceProtocol::kUnknown);
     EXPECT_EQ(commands.on_request("*2\r\n$4\r\nauth\r\n$6\r\nsecret\r\n").text, "AUTH");
     EXPECT_EQ(commands.on_request("more of it").command, "");
-    EXPECT_EQ(commands.on_response().command, "AUTH");
+    EXPECT_EQ(commands.on_response("+OK").command, "AUTH");
     EXPECT_EQ(commands.on_request("\x01\x02secret").text, "REQUEST");
 }
 

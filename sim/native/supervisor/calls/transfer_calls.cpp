@@ -32,6 +32,7 @@ struct Transfer {
     std::int64_t offset = -1;      // -1 means the descriptor's own position.
     std::int64_t flags = 0;        // Such as MSG_DONTWAIT.
     std::int64_t destination = 0;  // The pointer to the address of a datagram.
+    int modes = 0;                 // O_APPEND and O_DSYNC, if they apply to this call only.
 };
 
 std::vector<Buffer> one_buffer(const Call& call) {
@@ -113,6 +114,7 @@ CallResult read_from(Call& call, const Transfer& transfer) {
 
 /// Handles recvfrom() and recvmsg(), whose flags are in the argument `index`. With MSG_WAITALL, the
 /// kernel reads what has arrived, and the supervisor fills the rest of the buffers.
+/// Departs: With MSG_PEEK, the call does not wait for all bytes.
 CallResult receive(Call& call, std::size_t index, std::vector<Buffer> (*buffers_of)(const Call&)) {
     const std::int64_t flags = call[index];
     const CallResult waited = read_from(call, {{}, -1, flags});
@@ -141,11 +143,15 @@ CallResult receive(Call& call, std::size_t index, std::vector<Buffer> (*buffers_
 
 /// Describes a call of preadv2() or pwritev2().
 Transfer transfer_with_flags(const Call& call) {
-    return {buffers_at(call, call[1], call[2]), call[3],
-            (call[5] & RWF_NOWAIT) != 0 ? MSG_DONTWAIT : 0};
+    const auto as = [&](int flags, int other) { return (call[5] & flags) != 0 ? other : 0; };
+    return {.buffers = buffers_at(call, call[1], call[2]),
+            .offset = call[3],
+            .flags = as(RWF_NOWAIT, MSG_DONTWAIT),
+            .modes = as(RWF_APPEND, O_APPEND) | as(RWF_DSYNC | RWF_SYNC, O_DSYNC)};
 }
 
 /// Linux ends a blocking write only when all bytes are written, so the supervisor adds the rest.
+/// Departs: sendfile() returns as soon as the pipe or socket is full, as it does after a signal.
 CallResult write_to_stream(Call& call, const OpenFile& file) {
     if (!is_blocking(file)) return kExecute;
     if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
@@ -173,7 +179,7 @@ CallResult write_to(Call& call, const Transfer& transfer) {
         return -ECONNREFUSED;
     if (can_block(file, transfer)) return write_to_stream(call, file);
     if (!file.simulated) return kExecute;
-    const int flags = fcntl(file.copy.get(), F_GETFL);
+    const int flags = fcntl(file.copy.get(), F_GETFL) | transfer.modes;
     if ((flags & O_ACCMODE) == O_RDONLY) return kExecute;
     const auto bytes = std::as_bytes(std::span(call.written));
     auto done = (flags & O_APPEND) != 0

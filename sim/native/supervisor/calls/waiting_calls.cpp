@@ -199,6 +199,7 @@ CallResult lock_file(Call& call) {
 
 /// The filter traps only the two commands of fcntl() that wait. Such a lock can belong to the
 /// process, so the thread itself must try to take it.
+/// Departs: A deadlock is not reported with EDEADLK.
 CallResult lock_range(Call& call) {
     constexpr std::int64_t kRestartUnlessHandled = -512;  // The kernel's ERESTARTSYS.
     const int result =

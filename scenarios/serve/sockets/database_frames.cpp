@@ -28,8 +28,8 @@ std::string_view without_leading_comments(std::string_view sql, std::string_view
         const std::string_view end = sql.starts_with("/*")                               ? "*/"
                                      : sql.starts_with("--") || sql.starts_with(of_line) ? "\n"
                                                                                          : "";
-        if (end.empty()) return sql;
-        const std::size_t at = sql.find(end);
+        if (end.empty() || sql.starts_with("/*!")) return sql;  // MariaDB executes such a comment.
+        const std::size_t at = sql.find(end, end.size());
         sql.remove_prefix(at == sql.npos ? sql.size() : at + end.size());
     }
 }
@@ -103,6 +103,25 @@ std::size_t size_of_mysql_packet(std::string_view bytes) {
     return kMySqlHeaderBytes + little_endian(bytes.substr(0, 3));
 }
 
+/// Returns true for an error, and for an OK or an EOF after which no further result follows.
+bool ends_mysql_response(std::string_view body) {
+    constexpr std::uint32_t kHasMoreResults = 8;
+    if (body.starts_with('\xff')) return !body.starts_with("\xff\xff\xff");  // That is progress.
+    if (body.size() < 5 || (body.front() != '\0' && body.front() != '\xfe')) return false;
+    const bool is_eof = body.size() == 5;
+    body.remove_prefix(is_eof ? 3 : 1);
+    // An OK has two numbers of variable length before the status.
+    for (int numbers = is_eof ? 0 : 2; numbers > 0 && !body.empty(); --numbers) {
+        const char first = body.front();
+        const std::size_t size = first == '\xfc'   ? 3
+                                 : first == '\xfd' ? 4
+                                 : first == '\xfe' ? 9
+                                                   : 1;
+        body.remove_prefix(std::min(size, body.size()));
+    }
+    return (little_endian(body.substr(0, 2)) & kHasMoreResults) == 0;
+}
+
 }  // namespace
 
 std::string first_word_in(std::string_view text) {
@@ -154,12 +173,21 @@ bool PostgresFrames::on_response(std::string_view bytes) {
 }
 
 ServiceCommand MySqlFrames::on_request(std::string_view bytes) {
+    constexpr char kCompresses = 0x20;
+    if (is_compressed_) {
+        is_opaque_ = true;
+        return {"REQUEST", "REQUEST"};
+    }
     ServiceCommand last;
     take_frames(request_, bytes, size_of_mysql_packet, [&](std::string_view packet) {
-        if (!std::exchange(has_logged_in_, true)) {
+        const std::string_view body = packet.substr(kMySqlHeaderBytes);
+        if (body.empty()) {
+            sends_file_ = false;
+        } else if (!std::exchange(has_logged_in_, true)) {
             last = {"CONNECT", "connect"};
-        } else if (packet.size() > kMySqlHeaderBytes && packet[3] == 0) {
-            on_command(packet.substr(kMySqlHeaderBytes), last);
+            is_compressed_ = (body.front() & kCompresses) != 0;
+        } else if (packet[3] == 0 && !sends_file_) {
+            on_command(body, last);
         }
     });
     return last;
@@ -179,21 +207,23 @@ void MySqlFrames::on_command(std::string_view body, ServiceCommand& last) {
     if (type == kClose) statements_.erase(id);
 }
 
-/// If a client prepares and executes a statement in one go, the response to the first part is no
-/// result.
+/// A procedure can send results long before it has ended. If a client prepares and executes a
+/// statement in one go, the response to the first part is no result.
 bool MySqlFrames::on_response(std::string_view bytes) {
-    constexpr std::size_t kBytesOfPrepared = kMySqlHeaderBytes + 12;
-    bool has_result = false;
+    constexpr std::size_t kBytesOfPrepared = 12;
+    if (is_opaque_) return true;
+    bool has_ended = false;
     take_frames(response_, bytes, size_of_mysql_packet, [&](std::string_view packet) {
-        // A response starts with the packet 1, or with the packet 2 after the login.
-        if (packet[3] != (is_in_login_ ? 2 : 1)) return;
-        is_in_login_ = false;
-        const bool is_prepared =
-            std::exchange(awaits_id_, false) && packet.size() == kBytesOfPrepared && packet[4] == 0;
-        if (is_prepared) statements_[little_endian(packet.substr(5, 4))] = prepared_;
-        has_result = has_result || !is_prepared;
+        const std::string_view body = packet.substr(kMySqlHeaderBytes);
+        if (packet[3] == 1) {
+            describes_statement_ = std::exchange(awaits_id_, false) &&
+                                   body.size() == kBytesOfPrepared && body.front() == 0;
+            if (describes_statement_) statements_[little_endian(body.substr(1, 4))] = prepared_;
+            sends_file_ = body.starts_with('\xfb') && body.size() > 1;
+        }
+        has_ended = !describes_statement_ && ends_mysql_response(body);
     });
-    return has_result;
+    return has_ended && response_.empty();
 }
 
 }  // namespace assize::scenarios::serve

@@ -50,10 +50,14 @@ private:
 
     std::string request_, response_;  // The starts of packets.
     bool has_logged_in_ = false;
-    bool is_in_login_ = true;                             // True until the server has responded.
+    /// The commands of a connection with compression cannot be read, and are all named REQUEST.
+    bool is_compressed_ = false;
+    bool is_opaque_ = false;   // True from the first of these commands on.
+    bool sends_file_ = false;  // True during LOAD DATA LOCAL.
     std::map<std::uint32_t, ServiceCommand> statements_;  // The prepared statements, by id.
     ServiceCommand prepared_;                             // The latest of them.
-    bool awaits_id_ = false;  // True until the server has responded to that statement.
+    bool awaits_id_ = false;            // True until the server responds to that statement.
+    bool describes_statement_ = false;  // True during that response.
 };
 
 }  // namespace assize::scenarios::serve

@@ -47,7 +47,9 @@ std::string mysql_packet(char number, const std::string& body) {
     return static_cast<char>(body.size()) + "\0\0"s + number + body;
 }
 
-ServiceCommands logged_in_to_mysql() {
+const std::string kOk = "\0\xfc\x08\x08\0\2\0\0\0"s;
+
+ServiceCommands logged_in_to_mysql(char capabilities = 3) {
     ServiceCommands commands(ServiceProtocol::kMySql);
     EXPECT_EQ(commands
                   .on_response(mysql_packet(0,
@@ -55,8 +57,8 @@ ServiceCommands logged_in_to_mysql() {
                                             "greeting"))
                   .command,
               "");
-    EXPECT_EQ(commands.on_request(mysql_packet(1, "\3root\0secret"s)).text, "connect");
-    EXPECT_EQ(commands.on_response(mysql_packet(2, "\0\0\0"s)).command, "CONNECT");
+    EXPECT_EQ(commands.on_request(mysql_packet(1, capabilities + "root\0secret"s)).text, "connect");
+    EXPECT_EQ(commands.on_response(mysql_packet(2, kOk)).command, "CONNECT");
     return commands;
 }
 
@@ -67,8 +69,28 @@ TEST(ServiceCommands, a_query_of_mysql_shows_nothing_behind_its_first_quote) {
             mysql_packet(0, "\3# orm\ninsert into `t` values (7, "s + value + ")");
         EXPECT_EQ(commands.on_request(query.substr(0, 9)), ServiceCommand());
         EXPECT_EQ(commands.on_request(query.substr(9)).text, "insert into t values (***, ***");
-        EXPECT_EQ(commands.on_response(mysql_packet(1, "\0\1\0"s)).command, "INSERT");
+        EXPECT_EQ(commands.on_response(mysql_packet(1, kOk)).command, "INSERT");
     }
+}
+
+TEST(ServiceCommands, the_response_of_mysql_is_the_last_of_its_results) {
+    ServiceCommands commands = logged_in_to_mysql();
+    EXPECT_EQ(commands.on_request(mysql_packet(0, "\3/*/ secret */ call p()")).text, "call p()");
+    const std::string rows = mysql_packet(1, "\1") + mysql_packet(2, "column");
+    EXPECT_EQ(commands.on_response(rows + mysql_packet(3, "\xfe\0\0\x0a\0"s)).command, "");
+    EXPECT_EQ(commands.on_response(mysql_packet(4, kOk)).command, "CALL");
+}
+
+TEST(ServiceCommands, a_file_and_a_compressed_packet_of_mysql_are_not_read_as_sql) {
+    ServiceCommands commands = logged_in_to_mysql();
+    commands.on_request(mysql_packet(0, "\3LOAD DATA LOCAL"));
+    EXPECT_EQ(commands.on_response(mysql_packet(1, "\xfb/file")).command, "");
+    EXPECT_EQ(commands.on_request(mysql_packet(0, "\3secret") + mysql_packet(1, "")).command, "");
+    EXPECT_EQ(commands.on_response(mysql_packet(2, kOk)).command, "LOAD");
+
+    ServiceCommands compressed = logged_in_to_mysql(0x20);
+    EXPECT_EQ(compressed.on_request("anything").command, "REQUEST");
+    EXPECT_EQ(compressed.on_response("anything").command, "REQUEST");
 }
 
 TEST(ServiceCommands, a_prepared_statement_of_mysql_is_found_by_its_id) {
@@ -90,7 +112,7 @@ TEST(ServiceCommands, a_prepared_statement_of_mysql_is_found_by_its_id) {
                              mysql_packet(0, "\x17\xff\xff\xff\xff");
     EXPECT_EQ(commands.on_request(both).command, "UPDATE");
     EXPECT_EQ(commands.on_response(prepared(6)).command, "");
-    EXPECT_EQ(commands.on_response(mysql_packet(1, "\0\1\0"s)).command, "UPDATE");
+    EXPECT_EQ(commands.on_response(mysql_packet(1, kOk)).command, "UPDATE");
     EXPECT_EQ(commands.on_request(mysql_packet(0, "\x17\5\0\0\0"s)).command, "DELETE");
 }
 

@@ -279,7 +279,11 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file) {
 }
 
 void hide_passwords(Value& file, Secrets& secrets) {
-    hide_passwords_at("", file, secrets);
+    if (!file.table()) return;
+    // Real programs need the table [app] as it is. See plan_without_secrets() for their reports.
+    for (Entry& each : file.table()->entries) {
+        if (each.key != "app") hide_passwords_at("." + each.key, each.value, secrets);
+    }
 }
 
 std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets) {

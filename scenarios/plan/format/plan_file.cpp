@@ -146,7 +146,13 @@ format::Table without_defaults(const Scenario& scenario) {
 
 void hide_in_commands(std::string_view key, format::Value& value) {
     if (format::Table* table = value.table()) {
-        for (format::Entry& each : table->entries) hide_in_commands(each.key, each.value);
+        for (format::Entry& each : table->entries) {
+            hide_in_commands(each.key, each.value);
+            if (key != "config" || !each.value.text()) continue;
+            const std::string setting = each.key + "=" + *each.value.text();
+            if (without_secrets(setting, TextKind::kMessage) != setting)
+                each.value.is = std::string("***");
+        }
     } else if (auto* array = std::get_if<format::Array>(&value.is)) {
         for (format::Value& each : *array) hide_in_commands(key, each);
     } else if (value.text() &&

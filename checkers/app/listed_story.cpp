@@ -66,8 +66,11 @@ std::string why_not_sent(const Case& lost, const DeliveryRule& delivery, const T
                          PropertyVerdict& verdict) {
     verdict.witness = {{lost.input.event, "the input"}};
     if (!lost.outputs.empty()) verdict.witness.push_back({lost.outputs.back().event, "its output"});
+    // Without a fault, a program has stopped only because it had finished.
     const std::string during =
-        add_disturbances(traffic.history, sim::EventId(0), kAfterAllEvents, verdict);
+        traffic.history.faults().empty()
+            ? ""
+            : add_disturbances(traffic.history, sim::EventId(0), kAfterAllEvents, verdict);
     std::string cause = delivery.to_listing    ? "the application never stored it"
                         : lost.outputs.empty() ? "no request to a broker had it"
                                                : "it was sent, but no log has it as committed";

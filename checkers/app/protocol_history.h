@@ -14,6 +14,7 @@
 #include "checkers/state/clients/entries.h"
 #include "checkers/verdict.h"
 #include "model/events.h"
+#include "sim/containers.h"
 
 namespace assize::checkers::app {
 
@@ -62,10 +63,10 @@ public:
                           sim::EventId before) const;
     /// Notes that a copy of the application or a service has received records of a partition.
     void on_read(const std::string& program, const std::string& partition) {
-        reads_.emplace(program, partition);
+        readers_[partition].insert(program);
     }
-    bool has_read(const std::string& program, const std::string& partition) const {
-        return reads_.contains({program, partition});
+    const std::set<std::string>& readers_of(const std::string& partition) const {
+        return sim::value_or_empty(readers_, partition);
     }
     bool commits_in_transactions(const std::string& group) const {
         return transactional_groups_.contains(group);
@@ -90,7 +91,7 @@ private:
     std::map<std::tuple<Reported, std::string, std::string>, std::vector<Value>> reported_;
     std::vector<std::pair<std::string, sim::EventId>> denied_writes_;
     std::set<std::string> transactional_groups_;
-    std::set<std::pair<std::string, std::string>> reads_;
+    std::map<std::string, std::set<std::string>> readers_;         // By partition.
     std::map<std::pair<std::string, std::string>, Owner> owners_;  // By group and partition.
     std::vector<std::pair<std::string, Breach>> foreign_;
 };

@@ -329,6 +329,12 @@ private:
         constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
         if (is_passed_over(case_, delivery_, traffic_)) return why_passed_over(case_);
         if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
+        if (!reads_input(*stop)) {
+            return fmt::format(
+                "{} after the fetch, but that program does not read {}. A delivery for each topic "
+                "in between shows where the record is lost",
+                stop->what, delivery_.from);
+        }
         add_resumption(stop->moment.event, "goes on past it");
         const std::string advice = unless_it_waits(
             delivery_.to.empty() ? "commit only after the processing"
@@ -485,13 +491,23 @@ private:
         const AppHistory::Stop* first = nullptr;
         for (const AppHistory::Stop& each : traffic_.history.stops()) {
             if (each.moment.event <= after || each.moment.event >= before) continue;
-            if (input_.partition == kNoNumber ||
-                traffic_.history.protocol.has_read(each.program,
-                                                   book_.partition_name(input_.partition)))
-                return &each;
+            if (reads_input(each)) return &each;
             if (!first) first = &each;
         }
         return first;
+    }
+
+    /// Returns false if only other programs have read the partition of the input. The copies of the
+    /// application count as one program.
+    bool reads_input(const AppHistory::Stop& stop) const {
+        if (input_.partition == kNoNumber) return true;
+        const auto& readers =
+            traffic_.history.protocol.readers_of(book_.partition_name(input_.partition));
+        const auto is_copy = [](const std::string& program) {
+            return model::role_of_process(program) == model::ProcessRole::kApplication;
+        };
+        return readers.empty() || readers.contains(stop.program) ||
+               (is_copy(stop.program) && std::ranges::any_of(readers, is_copy));
     }
 
     void add_stop(const AppHistory::Stop* stop) {

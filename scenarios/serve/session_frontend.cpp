@@ -290,6 +290,8 @@ sim::Duration SessionFrontend::elapsed() const {
 std::vector<std::string> SessionFrontend::obstacles() const {
     auto all = in_virtual_time_ ? in_virtual_time_->obstacles() : std::vector<std::string>();
     if (!stages_) return all;
+    if (stages_->has_missed_load())
+        all.emplace_back("the load never ran, because the application did not meet app.ready");
     for (const std::string& each : stages_->survivors())
         all.push_back(each +
                       " kept its port open although it was stopped; it must not run in a "

@@ -96,8 +96,8 @@ std::vector<Input> AppProcesses::take_exits(bool is_user_waiting) {
                                                  name_of(copy), to_words(grace));
             say(what);
             if (real.is_last && !programs_.stop_within(copy))
-                forced_stop_ = {*status, what + (say_ ? "; app.stop_within allows that" : ""),
-                                true};
+                forced_stop_ = {*status,
+                                what + (say_ ? "; to allow that, set app.stop_within" : ""), true};
         }
         if (!status) continue;
         real.runs = false;

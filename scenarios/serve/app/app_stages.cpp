@@ -52,6 +52,8 @@ AppStages::AppStages(const AppPlan& plan, CommandRunner& runner, Programs& progr
 
 std::vector<Input> AppStages::advance(const Application& app, AppWatch& watch, bool is_in_hurry) {
     if (app.end() && stage_ < Stage::kLastCommands) {
+        has_missed_load_ =
+            stage_ == Stage::kTest && !has_load_ended_ && !tasks_.contains(kLoadTask);
         kill_tasks();
         is_in_hurry = is_in_hurry || stage_ < Stage::kTest;
         stage_ = Stage::kLastCommands;
@@ -100,20 +102,22 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
         Readiness& state = services_.at(service.number);
         const auto running = processes_.running(service.number);
         const ServicePlan& plan = plan_.services.at(service.number - kFirstService);
+        const auto probe =
+            static_cast<std::uint8_t>(kReadyTask + 1 + service.number - kFirstService);
         if (running != state.incarnation) {
             state = {running, runner_.elapsed()};
-            end_probe(service.number);
+            end_probe(probe);
         }
         if (running && !state.is_listening)
             state.is_listening = programs_.is_listening(service.number);
         programs_.relay().set_open(service.number - kFirstService, state.is_listening);
-        if (state.is_listening && !state.is_ready)
-            state.is_ready = passes_probe(service.number, plan.ready);
+        if (state.is_listening && !state.is_ready) state.is_ready = passes_probe(probe, plan.ready);
         if (!running && !app.end() && runner_.elapsed() - state.since > kTimeToDie &&
             plan.own_port() && programs_.is_listening(service.number))
             survivors_.insert(programs_.name_of(service.number));
         state.is_paused = running && service.process->paused();
-        if (state.is_paused) state.since = runner_.elapsed();
+        // A service may need another one, or the brokers, to become ready.
+        if (state.is_paused || (running && app.has_active_fault())) state.since = runner_.elapsed();
         if (!running || state.is_ready || app.end() ||
             runner_.elapsed() - state.since <= plan_.timeout)
             continue;
@@ -122,32 +126,23 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
              fmt::format("{} was not ready after {}, which is the timeout of [app]{}",
                          programs_.name_of(service.number), to_words(plan_.timeout),
                          state.is_listening ? "; its command in 'ready' never succeeded" : "")},
-            programs_.log_of(state.is_listening ? kReadyTask : service.number));
+            programs_.log_of(state.is_listening ? probe : service.number));
         failure = Application::input_of({model::AppEnd::kFailed, false});
     }
     return failure;
 }
 
-/// The programs take turns, because they share one task.
-bool AppStages::passes_probe(std::uint8_t program, const std::optional<ReadyPlan>& ready) {
+bool AppStages::passes_probe(std::uint8_t task, const std::optional<ReadyPlan>& ready) {
     if (!ready || !ready->command) return true;
-    if (!probe_) probe_ = Probe{program};
-    if (probe_->program != program) return false;
-    if (probe_->failed_at) {
-        if (runner_.elapsed() - *probe_->failed_at >= kBetweenProbes) probe_.reset();
-        return false;
-    }
-    const auto ended = run_task(kReadyTask, *ready->command, {});
-    if (!ended) return false;
-    probe_->failed_at = runner_.elapsed();
-    if (ended->status == 0) probe_.reset();
-    return ended->status == 0;
+    const auto* due = sim::lookup(next_probes_, task);
+    if (due && runner_.elapsed() < *due) return false;
+    const auto ended = run_task(task, *ready->command, {});
+    if (ended) next_probes_.insert_or_assign(task, runner_.elapsed() + kBetweenProbes);
+    return ended && ended->status == 0;
 }
 
-void AppStages::end_probe(std::uint8_t program) {
-    if (!probe_ || probe_->program != program) return;
-    probe_.reset();
-    if (tasks_.erase(kReadyTask) > 0) runner_.signal(kReadyTask, SIGKILL);
+void AppStages::end_probe(std::uint8_t task) {
+    if (tasks_.erase(task) > 0) runner_.signal(task, SIGKILL);
 }
 
 bool AppStages::are_services_ready() const {
@@ -193,11 +188,10 @@ void AppStages::begin_test() {
 }
 
 std::vector<Input> AppStages::run_test(AppWatch& watch) {
-    constexpr std::uint8_t kFirstCopy = 1;
     const bool awaits_app = !has_load_ended_ && !tasks_.contains(kLoadTask);
     if (awaits_app && !programs_.is_app_listening()) {
-        end_probe(kFirstCopy);
-    } else if (!has_load_ended_ && (!awaits_app || passes_probe(kFirstCopy, plan_.ready))) {
+        end_probe(kReadyTask);
+    } else if (!has_load_ended_ && (!awaits_app || passes_probe(kReadyTask, plan_.ready))) {
         const auto ended = run_task(kLoadTask, *plan_.load, model::AppCommand::kLoad);
         has_load_ended_ = ended.has_value();
         if (ended) return {ended->to_input()};
@@ -286,7 +280,6 @@ std::optional<CommandOutcome> AppStages::run_task(std::uint8_t number, const std
 void AppStages::kill_tasks() {
     for (const auto& [number, task] : std::exchange(tasks_, {})) runner_.signal(number, SIGKILL);
     listed_.clear();
-    probe_.reset();
 }
 
 }  // namespace assize::scenarios::serve

@@ -32,6 +32,8 @@ public:
     bool is_over(const Application& app) const;
     /// Returns the time on the clock of the command at which the application was first started.
     std::optional<sim::Duration> test_began_at() const { return test_began_at_; }
+    /// Returns true if the test has ended before the application was ready for the load.
+    bool has_missed_load() const { return has_missed_load_; }
     /// Returns the services that have kept their ports open although a fault had stopped them.
     const std::set<std::string>& survivors() const { return survivors_; }
 
@@ -58,15 +60,9 @@ private:
         bool is_paused = false;
     };
 
-    /// A program whose ReadyPlan::command is running, or waits for its next try.
-    struct Probe {
-        std::uint8_t program;
-        std::optional<sim::Duration> failed_at = std::nullopt;
-    };
-
-    /// Returns true if a program has no command for readiness, or if that has just succeeded.
-    bool passes_probe(std::uint8_t program, const std::optional<ReadyPlan>& ready);
-    void end_probe(std::uint8_t program);
+    /// Returns true if there is no command for readiness, or if it has just succeeded as `task`.
+    bool passes_probe(std::uint8_t task, const std::optional<ReadyPlan>& ready);
+    void end_probe(std::uint8_t task);
     /// Returns an input that ends the test if a service has not become ready in time.
     std::optional<Input> watch_services(const Application& app);
     bool are_services_ready() const;
@@ -91,8 +87,9 @@ private:
     std::map<std::uint8_t, Readiness> services_;
     std::map<std::uint8_t, Task> tasks_;  // The tasks that run.
     Listings listed_;                     // The listings that have ended in the current round.
-    std::optional<Probe> probe_;
+    std::map<std::uint8_t, sim::Duration> next_probes_;  // By task.
     bool has_load_ended_ = !plan_.load;
+    bool has_missed_load_ = false;
     std::optional<sim::Duration> ended_at_;  // The time at which the last copy had exited.
     bool has_listed_at_end_ = false;
     std::optional<sim::Duration> test_began_at_;

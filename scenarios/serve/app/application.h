@@ -62,6 +62,7 @@ public:
 
     const std::deque<AppCopy>& copies() const { return copies_; }
     const std::deque<AppCopy>& services() const { return services_; }
+    bool has_active_fault() const { return faults_.has_active_fault(); }
     /// Returns how the test of the application ended, or std::nullopt while the test is running.
     const std::optional<model::AppEnded>& end() const { return end_; }
     /// Returns the most recent time at which any instance of the application started.

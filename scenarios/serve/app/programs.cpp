@@ -176,7 +176,8 @@ void Programs::publish_postgres(std::uint16_t port) {
 }
 
 std::string Programs::name_of(std::uint8_t program) const {
-    constexpr std::array kTaskNames{"setup", "load", "listing", "check", "ready"};
+    constexpr std::array kTaskNames{"setup", "load", "listing", "check", "ready-app"};
+    if (program > kReadyTask) return "ready-" + app_.services.at(program - kReadyTask - 1U).name;
     if (is_task(program)) return kTaskNames.at(program - kSetupTask);
     return is_service(program) ? app_.services.at(program - kFirstService).process()
                                : name_of_copy(program);

@@ -106,6 +106,14 @@ class SecondProgram(Systems):
         self.assertRegex(text, r"s service-mailer exits with code 3\..* then service-mailer exited")
         self.assertNotIn("check the topic's name", text)
 
+    def test_a_loss_behind_the_first_program_is_not_blamed_on_its_commit(self):
+        (self.folder / "mailer.py").write_text(CONSUMER % (COMMIT_FIRST % 'send("mails", value)'))
+        crash = ('[[fault]]\ncrash = "mailer"\nfor = "1s"\n'
+                 'when = { response = "OffsetCommit", by = "mailer", nth = 9 }\n')
+        verdict = self.consume(1, CHAIN + crash, FORWARD, "--set", "app.delivery.0.from=orders")
+        self.assertIn("service-mailer crashed after the fetch, but that program does not read "
+                      "orders", verdict["deliveries"][0]["causes"][0])
+
     def test_a_fault_that_overlooks_its_message_says_how_to_select_it(self):
         (self.folder / "mailer.py").write_text(CONSUMER % (
             'producer = Producer({**servers, "enable.idempotence": True})\n' + MAIL))
@@ -139,6 +147,20 @@ ready = { port = 8000%s }
         self.write(0, scenario, after="import time; os.chdir(os.environ['ASSIZE_APP_DIR'])\n"
                    "time.sleep(5); open('up', 'w'); time.sleep(5); os.stat('loaded')")
 
+    def test_a_load_that_never_starts_is_no_pass(self):
+        self.consume(2, '[app]\nready.command = "false"\nload = "true"\ntimeout = "5s"\n',
+                     FORWARD)
+        self.assertIn("the load never ran", self.done.stdout)
+
+    def test_a_service_has_time_to_become_ready_while_a_fault_holds_up_another(self):
+        service = ('[[app.service]]\nname = "%s"\nready = { port = %d, command = "curl -sf '
+                   'http://127.0.0.1:8001" }\ncommand = "exec %s -m http.server %d"\n')
+        faults = ('[[fault]]\nat = "0s"\npause = "x"\nfor = "12s"\n'
+                  '[[fault]]\nat = "1s"\ncrash = "y"\nfor = "1s"\n')
+        self.consume(0, '[app]\ntimeout = "5s"\nload = "sleep 4"\n' + faults + "".join(
+            service % (name, port, DEBIAN_PYTHON, port) for name, port in (("x", 8001), ("y", 8002))
+        ), FORWARD, "--set", "producer.0.rate=1")
+
     def test_a_kill_after_stop_within_is_no_failure(self):
         scenario = '[app]\nload = "sleep 1"\n%s[[app.service]]\nname = "deaf"\n' \
                    "command = \"trap '' TERM; sleep 9999\"\nstop_within = \"2s\"\n"
@@ -160,20 +182,29 @@ class Databases(Systems):
     def test_postgres_has_logical_replication_and_takes_settings(self):
         slot = self.POSTGRES % (
             "psql -v ON_ERROR_STOP=1 -c \\\"select pg_create_logical_replication_slot('s', "
-            "'pgoutput')\\\" -c begin -c \\\"prepare transaction 't'\\\" -c 'show application_name'")
+            "'pgoutput')\\\" -c begin -c \\\"prepare transaction 't'\\\"")
         self.write(0, slot)
         self.write(4, slot + 'config = { wal_level = "replica" }\n')
         self.assertIn("logical decoding requires", self.done.stderr)
 
     def test_a_setting_needs_the_permission_for_commands_and_stays_one_argument(self):
         name = "a 'b' $(false); c"
-        scenario = self.POSTGRES % "psql -Atc 'show cluster_name'" + f'config.cluster_name = "{name}"\n'
+        scenario = (self.POSTGRES % "psql -Atc 'show cluster_name'"
+                    + f'config.cluster_name = "{name}"\n')
         verdict = self.write(0, scenario)
         self.assertEqual(Path(verdict["folder"], "logs/setup.log").read_text(), name + "\n")
         (self.folder / "only.toml").write_text(scenario[scenario.index("[[app.service"):])
         done = assize("serve", self.folder / "only.toml", "--out", self.folder, "--", "true")
         self.assertEqual(done.returncode, 65)
         self.assertRegex(done.stderr, "(?s)postgres --cluster_name=.*--allow-commands")
+
+    def test_a_secret_in_a_setting_reaches_the_server_but_no_report(self):
+        verdict = self.write(0, self.POSTGRES % "psql -Atc 'show primary_conninfo'" + (
+            'config = { password_encryption = "md5", primary_conninfo = "password=hunter22" }\n'))
+        run = Path(verdict["folder"])
+        self.assertEqual((run / "logs/setup.log").read_text(), "password=hunter22\n")
+        for report in "report.html", "verdict.json":
+            self.assertNotIn("hunter22", (run / report).read_text())
 
     @unittest.skipUnless(os.geteuid() == 0, "only root runs the server as another user")
     def test_root_passes_over_an_installation_that_only_root_can_enter(self):

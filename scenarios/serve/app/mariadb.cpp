@@ -53,7 +53,7 @@ sim::Result<std::filesystem::path, std::string> find_mariadb() {
     const char* path = std::getenv("PATH");
     const std::string folders = fmt::format("{}:/usr/sbin:/usr/libexec", path ? path : "");
     for (const std::string_view each : model::config::Words(folders, ':')) {
-        const auto server = std::filesystem::path(each) / "mariadbd";
+        auto server = std::filesystem::path(each) / "mariadbd";
         if (server.is_absolute() && access(server.c_str(), X_OK) == 0) return server;
     }
     return sim::Failure(

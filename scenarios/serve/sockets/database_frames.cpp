@@ -126,9 +126,13 @@ bool ends_mysql_response(std::string_view body) {
 
 std::string first_word_in(std::string_view text) {
     std::string word;
-    for (auto each = std::ranges::find_if(text, is_ascii_letter);
-         each != text.end() && is_ascii_letter(*each) && word.size() < kCommandColumnsMax; ++each)
-        word += static_cast<char>(std::toupper(*each));
+    for (const char each : text) {
+        if (is_ascii_letter(each))
+            word += static_cast<char>(std::toupper(each));
+        else if (!word.empty())
+            break;
+        if (word.size() == kCommandColumnsMax) break;
+    }
     return word;
 }
 

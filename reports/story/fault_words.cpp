@@ -94,6 +94,15 @@ std::optional<std::size_t> failure_of(const StoryEvents& events, const StoryEven
     return std::nullopt;
 }
 
+/// Turns "the operator deletes $1" into "the operator tries to delete $1".
+std::string as_attempt(std::string sentence) {
+    constexpr std::string_view kSubject = "the operator ";
+    const std::size_t ending = sentence.find("s ", kSubject.size());
+    if (!sentence.starts_with(kSubject) || ending == std::string::npos) return sentence;
+    sentence.erase(ending, 1);
+    return sentence.insert(kSubject.size(), "tries to ");
+}
+
 }  // namespace
 
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault,
@@ -121,9 +130,9 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
         sentence, "(for)",
         fault.ended ? " for " + time_between(events, fault.began, *fault.ended) : " from now on");
     if (const auto failure = failure_of(events, fault)) {
-        return as_sentence(fmt::format("this request fails with {}: {}",
-                                       events.text(*failure, &model::OperatorRequestEnded::error),
-                                       with_matches(sentence, arguments)));
+        return as_sentence(fmt::format("{}, but the request fails with {}",
+                                       with_matches(as_attempt(sentence), arguments),
+                                       events.text(*failure, &model::OperatorRequestEnded::error)));
     }
     return as_sentence(with_matches(sentence, arguments)) + remarks +
            (fault.stops_targets ? restart_of(events, fault) : "");

@@ -226,7 +226,8 @@ class Stories(DependenceTest):
         said = self.explain_text(
             WRITER + 'fault = [{ at = "2s", add_partitions = { topic = "t", count = 2 } }]',
             "--set=topic.0.assignment=[[1,2],[2,3],[3,1]]")
-        self.assertIn("fails with INVALID_PARTITIONS", said)
+        self.assertIn("The operator tries to extend t to 2 partitions, but the request fails with "
+                      "INVALID_PARTITIONS.", said)
         self.assertNotIn("operator extends", said)
 
     def test_another_outage_does_not_stand_in_for_the_longest_one(self):

@@ -30,7 +30,7 @@ inline constexpr std::uint8_t kSetupTask = 128;
 inline constexpr std::uint8_t kLoadTask = 129;
 inline constexpr std::uint8_t kListingTask = 130;
 inline constexpr std::uint8_t kCheckTask = 131;
-/// The command for the readiness of the application. Those of the services have the next numbers.
+/// This task probes whether the application is ready. The following numbers probe the services.
 inline constexpr std::uint8_t kReadyTask = 132;
 constexpr bool is_task(std::uint8_t program) {
     return program >= kSetupTask;

@@ -23,7 +23,7 @@ inline constexpr std::int64_t kSpareMemory = 0x100100, kBytesOfSpareMemory = 0xf
 std::int64_t address_of_null_device();
 /// The same for the path of the sandbox's fixed replacement of /proc/mounts.
 std::int64_t address_of_mount_table();
-/// The same for the path of kListOfProcessors.
+/// Returns the address of the path at which the sandbox has kListOfProcessors.
 std::int64_t address_of_list_of_processors();
 
 timespec to_timespec(sim::Duration time);

@@ -253,7 +253,7 @@ public:
     }
 
 private:
-    struct Harm {
+    struct ViolatedDelivery {
         Violation violation;
         ImpactTotal impact;
         std::string subject;  // For example "records of orders for invoices".
@@ -261,7 +261,7 @@ private:
 
     const Traffic& traffic_;
     Findings findings_;
-    std::vector<Harm> impacts_;
+    std::vector<ViolatedDelivery> impacts_;
     std::vector<Violation> unasked_doubts_;
 };
 

@@ -205,7 +205,8 @@ std::vector<serve::Input> SessionFrontend::poll() {
     if (!watch_) return {};
     const serve::Application& app = *clients_->application();
     const bool is_asked = is_stopping();
-    std::vector<serve::Input> inputs = processes_->take_exits(is_asked);
+    std::vector<serve::Input> inputs =
+        processes_->take_exits(is_asked ? serve::kCommandGrace : sim::Duration::max());
     if (!std::exchange(has_given_references_, true)) {
         inputs.push_back(
             {.kind = serve::Input::Kind::kReferences,
@@ -270,7 +271,7 @@ bool SessionFrontend::is_app_over() {
 }
 
 bool SessionFrontend::is_command_over() {
-    if (!processes_->take_exits(true).empty()) {
+    if (!processes_->take_exits(serve::kCommandGrace).empty()) {
         note_forced_stop();
         if (processes_->last_error()) command_failure_ = processes_->last_error();
         return true;

@@ -74,15 +74,14 @@ sim::Duration AppProcesses::grace_of(std::uint8_t copy) const {
 }
 
 // The exit codes of a failed start and of a forced stop are the codes that a shell would return.
-std::vector<Input> AppProcesses::take_exits(bool is_user_waiting) {
+std::vector<Input> AppProcesses::take_exits(sim::Duration longest_grace) {
     std::vector<Input> exits;
     for (auto& [copy, real] : copies_) {
         if (std::exchange(real.is_skipped, false))
             exits.push_back({.kind = Input::Kind::kAppExit, .copy = copy});
         if (!real.runs) continue;
         std::optional<int> status = runner_.exit_status(copy);
-        const sim::Duration grace =
-            is_user_waiting ? std::min(kCommandGrace, grace_of(copy)) : grace_of(copy);
+        const sim::Duration grace = std::min(longest_grace, grace_of(copy));
         if (!real.start_error.empty()) {
             status = 127;
             const std::string name = is_service(copy) ? name_of(copy) : programs_.program();

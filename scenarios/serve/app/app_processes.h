@@ -55,10 +55,9 @@ public:
     /// before the clients receive any output of the simulation.
     void follow(const Application& app);
     void follow(std::uint8_t copy, const WantedState& wanted);
-    /// Kills each process that has ignored SIGTERM for too long. That is kCommandGrace if the user
-    /// is waiting. Then returns a kAppExit input for each process that has exited since the last
-    /// call.
-    std::vector<Input> take_exits(bool is_user_waiting);
+    /// Kills each process that has ignored SIGTERM for longer than its plan or `longest_grace`
+    /// allows. Then returns a kAppExit input for each process that has exited since the last call.
+    std::vector<Input> take_exits(sim::Duration longest_grace);
 
     /// last_error() returns the most recent process exit that had an error, unless our own
     /// signal caused the exit. Application::end() tells whether that exit ended the test.

@@ -145,6 +145,12 @@ void AppStages::end_probe(std::uint8_t task) {
     if (tasks_.erase(task) > 0) runner_.signal(task, SIGKILL);
 }
 
+bool AppStages::probe_app() {
+    if (programs_.is_app_listening()) return passes_probe(kReadyTask, plan_.ready);
+    end_probe(kReadyTask);
+    return false;
+}
+
 bool AppStages::are_services_ready() const {
     return std::ranges::all_of(
         services_, [](const auto& each) { return each.second.is_ready && !each.second.is_paused; });
@@ -188,10 +194,7 @@ void AppStages::begin_test() {
 }
 
 std::vector<Input> AppStages::run_test(AppWatch& watch) {
-    const bool awaits_app = !has_load_ended_ && !tasks_.contains(kLoadTask);
-    if (awaits_app && !programs_.is_app_listening()) {
-        end_probe(kReadyTask);
-    } else if (!has_load_ended_ && (!awaits_app || passes_probe(kReadyTask, plan_.ready))) {
+    if (!has_load_ended_ && (tasks_.contains(kLoadTask) || probe_app())) {
         const auto ended = run_task(kLoadTask, *plan_.load, model::AppCommand::kLoad);
         has_load_ended_ = ended.has_value();
         if (ended) return {ended->to_input()};

@@ -63,6 +63,8 @@ private:
     /// Returns true if there is no command for readiness, or if it has just succeeded as `task`.
     bool passes_probe(std::uint8_t task, const std::optional<ReadyPlan>& ready);
     void end_probe(std::uint8_t task);
+    /// Returns true if the application is ready for the load.
+    bool probe_app();
     /// Returns an input that ends the test if a service has not become ready in time.
     std::optional<Input> watch_services(const Application& app);
     bool are_services_ready() const;

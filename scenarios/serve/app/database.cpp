@@ -14,16 +14,17 @@ Database::Database(const ServicePlan& plan, const os::PrivateFolder& folder, Tim
         own_options_ += " " + reports::for_shell(each);
 }
 
-sim::Result<void, std::string> Database::copy_from_cache(const std::filesystem::path& server,
-                                                         std::string_view settings,
-                                                         const real::FolderContent& fill) const {
+sim::Result<void, std::string> Database::create_for(const std::filesystem::path& program,
+                                                    std::string_view settings,
+                                                    const real::FolderContent& fill) {
+    server_ = program;
     struct stat status{};
-    stat(server.c_str(), &status);
+    stat(server_.c_str(), &status);
     sim::RunningHash hash;
     hash.add(std::string_view(
-        fmt::format("{} {} {} {}", server.string(), status.st_size, status.st_mtime, settings)));
+        fmt::format("{} {} {} {}", server_.string(), status.st_size, status.st_mtime, settings)));
     const std::filesystem::path empty =
-        real::cache_folder() / fmt::format("{}-{:016x}", server.filename().string(), hash.value());
+        real::cache_folder() / fmt::format("{}-{:016x}", server_.filename().string(), hash.value());
     TRY(real::make_once(empty, fill));
     return copy_database(empty, folder());
 }

@@ -37,21 +37,25 @@ public:
     virtual std::string url(std::string_view host_and_port) const = 0;
     /// Returns the address of the server's socket, in the form of os::connect_socket().
     std::string address() const { return folder() / "socket"; }
+    /// Returns the program of the server. Requires: create() has succeeded.
+    const std::filesystem::path& server() const { return server_; }
 
 protected:
     const std::filesystem::path& folder() const { return *short_path_; }
     Time time() const { return time_; }
     /// Returns ServicePlan::config as arguments for the shell, each with a space before it.
     const std::string& own_options() const { return own_options_; }
-    /// Copies the folder that `fill` makes. It is made again if `server` or `settings` change.
-    sim::Result<void, std::string> copy_from_cache(const std::filesystem::path& server,
-                                                   std::string_view settings,
-                                                   const real::FolderContent& fill) const;
+    /// Sets server(), and copies the folder that `fill` makes from the cache. That folder is made
+    /// again if `program` or `settings` change.
+    sim::Result<void, std::string> create_for(const std::filesystem::path& program,
+                                              std::string_view settings,
+                                              const real::FolderContent& fill);
 
 private:
     const os::PrivateFolder short_path_;
     const Time time_;
     std::string own_options_;
+    std::filesystem::path server_;
 };
 
 sim::Result<void, std::string> copy_database(const std::filesystem::path& from,

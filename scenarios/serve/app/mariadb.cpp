@@ -62,9 +62,8 @@ sim::Result<std::filesystem::path, std::string> find_mariadb() {
 }
 
 sim::Result<void, std::string> MariaDb::create() {
-    server_ = TRY(find_mariadb());
-    return copy_from_cache(server_, fmt::format("{}", fmt::join(kMariaDbOptions, " ")),
-                           install_mariadb);
+    const std::filesystem::path program = TRY(find_mariadb());
+    return create_for(program, fmt::format("{}", fmt::join(kMariaDbOptions, " ")), install_mariadb);
 }
 
 void MariaDb::prepare_start(ProgramSpec& spec) const {
@@ -72,7 +71,7 @@ void MariaDb::prepare_start(ProgramSpec& spec) const {
     spec.words.back() = fmt::format(
         R"(exec {} --no-defaults {}{} --datadir="$ASSIZE_SERVICE_DIR" --socket=socket:{} )"
         "--pid-file=server.pid --skip-networking{}",
-        reports::for_shell(server_.string()), fmt::join(kMariaDbOptions, " "), own_options(),
+        reports::for_shell(server().string()), fmt::join(kMariaDbOptions, " "), own_options(),
         usual_port(), time() == Time::kReal && geteuid() == 0 ? " --user=root" : "");
     spec.working_folder = "/";
 }

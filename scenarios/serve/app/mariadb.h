@@ -22,9 +22,6 @@ public:
     ServiceProtocol protocol() const override { return ServiceProtocol::kMySql; }
     std::uint16_t usual_port() const override { return 3306; }
     std::string url(std::string_view host_and_port) const override;
-
-private:
-    std::filesystem::path server_;
 };
 
 }  // namespace assize::scenarios::serve

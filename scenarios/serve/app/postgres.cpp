@@ -120,9 +120,9 @@ sim::Result<std::filesystem::path, std::string> find_postgres() {
 }
 
 sim::Result<void, std::string> Postgres::create() {
-    programs_ = TRY(find_postgres());
-    TRY(copy_from_cache(programs_ / "postgres", kPostgresSettings,
-                        [&](const Folder& into) { return create_database(programs_, into); }));
+    const Folder programs = TRY(find_postgres());
+    TRY(create_for(programs / "postgres", kPostgresSettings,
+                   [&](const Folder& into) { return create_database(programs, into); }));
     std::error_code ignored;
     std::filesystem::create_symlink(fmt::format(".s.PGSQL.{}", usual_port()),
                                     fmt::format("{}:{}", address(), usual_port()), ignored);
@@ -142,7 +142,7 @@ void Postgres::prepare_start(ProgramSpec& spec) const {
     // After SIGTERM, the server would wait for its clients. A service manager sends SIGINT instead.
     spec.words.back() = fmt::format(
         R"({}{} -D "$ASSIZE_SERVICE_DIR" -p {} & trap 'kill -INT $!; wait $!; exit' TERM; wait $!)",
-        reports::for_shell((programs_ / "postgres").string()), own_options(), usual_port());
+        reports::for_shell(server().string()), own_options(), usual_port());
     spec.working_folder = "/";
     spec.user = user_for_postgres();
 }

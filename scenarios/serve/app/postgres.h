@@ -23,9 +23,6 @@ public:
     ServiceProtocol protocol() const override { return ServiceProtocol::kPostgres; }
     std::uint16_t usual_port() const override { return 5432; }
     std::string url(std::string_view host_and_port) const override;
-
-private:
-    std::filesystem::path programs_;
 };
 
 }  // namespace assize::scenarios::serve

@@ -155,10 +155,10 @@ void Programs::publish(const ServicePlan& plan, const Service& service, std::uin
     variables[variable_of(plan, "URL")] = url;
     // The usual variables stay with the first database.
     variables.emplace("DATABASE_URL", url);
-    if (plan.kind == ServiceKind::kPostgres) publish_postgres(port);
+    if (plan.kind == ServiceKind::kPostgres) publish_postgres(*service.database, port);
 }
 
-void Programs::publish_postgres(std::uint16_t port) {
+void Programs::publish_postgres(const Database& database, std::uint16_t port) {
     auto& variables = shared_.environment;
     variables.insert({{"PGHOST", kLoopback},
                       {"PGPORT", std::to_string(port)},
@@ -167,7 +167,7 @@ void Programs::publish_postgres(std::uint16_t port) {
                       {"PSQLRC", "/dev/null"}});
     // On Debian, the psql in PATH is a script that needs several times as long as psql itself.
     if (const char* path = std::getenv("PATH"))
-        path_of_tasks_ = fmt::format("{}:{}", find_postgres().value_or("/usr/bin").string(), path);
+        path_of_tasks_ = fmt::format("{}:{}", database.server().parent_path().string(), path);
     // An inherited variable could lead a client of PostgreSQL to another server.
     shared_.hidden_variables = inherited_variables();
     std::erase_if(shared_.hidden_variables, [&](const auto& each) {

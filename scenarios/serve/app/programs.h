@@ -72,7 +72,7 @@ private:
     Programs() = default;
     sim::Result<void, LoadError> add_service(const ServicePlan& plan);
     void publish(const ServicePlan& plan, const Service& service, std::uint16_t port);
-    void publish_postgres(std::uint16_t port);
+    void publish_postgres(const Database& database, std::uint16_t port);
     ProgramSpec in_shell(std::uint8_t program, const std::string& command) const;
     std::string local(const char* address) const;
 

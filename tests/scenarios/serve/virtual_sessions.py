@@ -30,8 +30,12 @@ class VirtualSessions(ServeTest):
         self.assertEqual(violated(verdict), {"app.at-least-once"})
         self.assertGreater(verdict["stats"]["virtual_ns"], 45 * 10**9)
         self.assertIn("billed 29 at", output)
+        # A result hides some arguments of the command, which the user fills in.
+        options, _, shown = verdict["reproduce"].partition(" -- ")
+        filled = [own if word == "***" else word
+                  for word, own in zip(shlex.split(shown), [*command, 45_000], strict=True)]
         for _ in range(times):
-            again, its_output = self.session(1, *shlex.split(verdict["reproduce"])[2:])
+            again, its_output = self.session(1, *shlex.split(options)[2:], "--", *filled)
             self.assertEqual((again["trace_hash"], its_output), (verdict["trace_hash"], output))
         without_application = json.loads(assize("replay", verdict["folder"], "--json").stdout)
         self.assertEqual(without_application["trace_hash"], verdict["trace_hash"])

@@ -1,0 +1,2 @@
+CREATE TABLE debits (id int PRIMARY KEY, amount int NOT NULL);
+CREATE TABLE credits (id int PRIMARY KEY, amount int NOT NULL);

@@ -18,7 +18,7 @@ def subscribe(consumer: Consumer) -> None:
 
 def publish(event: dict[str, int]) -> None:
     errors: list[object] = []
-    while None not in errors:
+    while not errors or errors[-1] is not None:
         producer.produce("changes", key=str(event["id"]), value=json.dumps(event),
                          on_delivery=lambda error, _: errors.append(error))
         producer.flush()

@@ -63,6 +63,12 @@ void AppHistory::on_command_or_service(const Events& event) {
             {event.id, event.id,
              fmt::format("{} got no response to `{}` from {}", trace_.name(event.emitter->process),
                          lost->text, lost->service)});
+    } else if (const auto* invented = event.as<model::StatusInvented>()) {
+        service_failures_.push_back(
+            {event.id, event.id,
+             fmt::format("{} got the status {} for `{}` {} {} had handled it", invented->client,
+                         invented->status, invented->text,
+                         invented->was_handled ? "after" : "before", invented->service)});
     } else if (const auto* listed = event.as<model::AppListed>()) {
         listings_[listed->listing].lines.push_back({identities_.of(listed->line), now});
     } else if (const auto* ended = event.as<model::AppCommandEnded>()) {

@@ -27,13 +27,14 @@ namespace assize::checkers::app {
 /// and the text of each distinct identity.
 class AppHistory {
 public:
-    using Events = EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
-                           model::AppLineDamaged, model::AppSignalled, model::AppEnded,
-                           model::FaultBegan, model::TransactionStateChanged, sim::ProcessPaused,
-                           sim::ProcessDied, sim::ProcessStarted, model::OffsetCommitted,
-                           model::PendingOffsetsDecided, model::ServiceMessage,
-                           model::ServiceConnectionLost, model::AppListed, model::AppCommandEnded,
-                           model::RecordContentRead, model::AppMessage, model::AppExited>;
+    using Events =
+        EventOf<model::RecordIdentified, model::AppAccepted, model::AppProcessed,
+                model::AppLineDamaged, model::AppSignalled, model::AppEnded, model::FaultBegan,
+                model::TransactionStateChanged, sim::ProcessPaused, sim::ProcessDied,
+                sim::ProcessStarted, model::OffsetCommitted, model::PendingOffsetsDecided,
+                model::ServiceMessage, model::ServiceConnectionLost, model::AppListed,
+                model::AppCommandEnded, model::RecordContentRead, model::AppMessage,
+                model::AppExited, model::StatusInvented>;
     struct Accepted {
         std::uint32_t identity;
         Moment line;

@@ -96,8 +96,7 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
                         traffic.history.accepted().size()),
             "", written.empty() ? "TOPIC" : written.front());
     }
-    if (!all.empty() || !traffic.setup.results.empty() || !traffic.setup.check.empty())
-        return std::nullopt;
+    if (!all.empty() || !traffic.setup.has_only_deliveries()) return std::nullopt;
     const auto pipeline = traffic.apparent_pipeline();
     if (!pipeline && !traffic.setup.timeout) return std::nullopt;
     if (!pipeline) {
@@ -284,8 +283,7 @@ void check_application(const AppSetup& setup, const AppHistory& history, Checker
     check_order(traffic, cluster, outside);
     check_results(traffic, outside);
     check_exit_of_check(traffic, outside);
-    outside.is_app_unchecked =
-        setup.timeout && all.empty() && setup.results.empty() && setup.check.empty();
+    outside.is_app_unchecked = setup.timeout && all.empty() && setup.has_only_deliveries();
     if (const auto* load = history.end_of(model::AppCommand::kLoad); load && load->status != 0)
         outside.unknowns.push_back(failure_in_words("the load", load));
     std::vector<Breach> derived;

@@ -77,6 +77,19 @@ public:
         return could_read_all_ || !traffic_.fetches_of(input).empty();
     }
 
+    /// Returns true if `input` may be another copy of `earlier`, which has the same identity. After
+    /// a fault, a real producer may send a record again, and its readers may remove that copy.
+    bool may_repeat(const Item& input, const Item& earlier) const {
+        if (input.event == earlier.event) return true;
+        const std::vector<Moment>& faults = traffic_.history.faults();
+        if (!input.send.known() || faults.empty() || faults.front().event > input.event ||
+            earlier.presence != Presence::kPresent)
+            return false;
+        const ProducerSetup* producer =
+            traffic_.run.setup().producer(traffic_.book.sends().producer_name(input.send.producer));
+        return producer && producer->is_real;
+    }
+
 private:
     /// An application may commit an input after it has stored it for later. Returns true if the
     /// application was stopped before the output of that input was due.
@@ -113,7 +126,7 @@ Demand demand_of(Items inputs, const Deadline& deadline) {
     const Item* counted = nullptr;
     for (const Item& each : inputs) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
-        if (!may_be_readable(each) || (counted && counted->event == each.event)) continue;
+        if (!may_be_readable(each) || (counted && deadline.may_repeat(each, *counted))) continue;
         counted = &each;
         demand.sends += 1;
         demand.due += deadline.is_due(each) ? 1 : 0;

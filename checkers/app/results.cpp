@@ -37,8 +37,12 @@ std::optional<ResultRecord> content_of(const Item& item, const Traffic& traffic)
                         traffic.history.text_of(content->second)};
 }
 
-/// Returns the committed records of a topic, in the order in which they were written.
-ResultOrProblem records_of_topic(const ResultRule& rule, const Traffic& traffic) {
+/// Returns the content of the committed records of a topic, in the order in which they were
+/// written. `content_of_item` returns std::nullopt for a record that the final read has missed.
+template <class Content>
+sim::Result<std::vector<Content>, std::string> records_of_topic(const ResultRule& rule,
+                                                                const Traffic& traffic,
+                                                                const auto& content_of_item) {
     if (!traffic.run.setup().topic(rule.of))
         return sim::Failure(fmt::format("the topic {} never existed", rule.of));
     std::vector<Item> items = traffic.records_in(rule.of);
@@ -46,11 +50,11 @@ ResultOrProblem records_of_topic(const ResultRule& rule, const Traffic& traffic)
                      [](const Item& each) { return std::pair(each.written, each.offset); });
     // Compaction deletes only values that a later value has replaced.
     const bool may_be_compacted = rule.compare == ResultRule::Comparison::kLastValuePerKey;
-    ResultRecords records;
+    std::vector<Content> records;
     for (const Item& each : items) {
         if (each.presence > Presence::kUnknown) continue;
         if (each.presence == Presence::kDeleted && may_be_compacted) continue;
-        const auto record = content_of(each, traffic);
+        const auto record = content_of_item(each, traffic);
         if (each.presence != Presence::kPresent || !record)
             return sim::Failure(traffic.name_of(each) + " was deleted, or unreadable at the end");
         records.push_back(*record);
@@ -105,8 +109,8 @@ ObservedResults observe_results(const Traffic& traffic) {
     if (std::string why = why_incomplete(history); !why.empty()) return {std::move(why)};
     ObservedResults observed{.input = hash_of_input(traffic)};
     for (const ResultRule& rule : traffic.setup.results) {
-        auto records =
-            rule.listing ? records_of_listing(rule, history) : records_of_topic(rule, traffic);
+        auto records = rule.listing ? records_of_listing(rule, history)
+                                    : records_of_topic<ResultRecord>(rule, traffic, content_of);
         if (!records) return {records.error()};
         observed.results.push_back(in_comparable_form(std::move(*records), rule.compare));
     }
@@ -174,7 +178,8 @@ std::string doubt_about(const ObservedResults& observed, const AppSetup& setup) 
 void tell_difference(const ResultSummary& summary, const AppHistory& history,
                      PropertyVerdict& verdict) {
     verdict.summary = fmt::format("in {}, {}", summary.of, summary.examples.front());
-    verdict.expected = "the result of the run without faults";
+    verdict.expected = summary.table.empty() ? "the result of the run without faults"
+                                             : "the rows of " + summary.table;
     verdict.observed = summary.examples.front();
     verdict.responsible = {Party::kUnknown,
                            "a result depends on the application, its libraries and their settings"};
@@ -189,37 +194,89 @@ void add_doubt(Findings& findings, std::string why) {
     findings.doubts.push_back(client_error(description, *findings.guarantee, 0));
 }
 
+/// `found` is the number of records in this run.
+void add_comparison(const ResultSummary& summary, std::int64_t found, const AppHistory& history,
+                    Findings& findings, OutsideEvidence& outside) {
+    outside.results.push_back(summary);
+    findings.was_tested = true;
+    findings.exposure["records"] += summary.records;
+    if (summary.differing == 0) return;
+    PropertyVerdict description;
+    tell_difference(summary, history, description);
+    const bool is_first = findings.violations.empty();
+    const std::string other = summary.table.empty() ? "the run without faults" : summary.table;
+    outside.impacts.push_back(
+        {Impact::kWrong, summary.differing, std::max({summary.differing, summary.records, found}),
+         (summary.table.empty() ? "results in " : "rows in ") + summary.of +
+             (is_first ? " differ from " + other : ""),
+         is_first ? std::string(to_string(findings.property)) : "", description.summary});
+    findings.violations.push_back(
+        client_error(description, *findings.guarantee, summary.differing));
+}
+
+void compare_with_references(const Traffic& traffic, Findings& findings, OutsideEvidence& outside) {
+    const AppSetup& setup = traffic.setup;
+    outside.observed = observe_results(traffic);
+    if (setup.references.empty()) return add_doubt(findings, "there was no run without faults");
+    if (std::string doubt = doubt_about(outside.observed, setup); !doubt.empty())
+        return add_doubt(findings, std::move(doubt));
+    for (std::size_t i = 0; i < setup.results.size(); ++i) {
+        const ResultRecords& found = outside.observed.results[i];
+        add_comparison(difference_of(setup.results[i], setup.references.front().results[i], found),
+                       std::ssize(found), traffic.history, findings, outside);
+    }
+}
+
+// --- Agreements.
+
+ResultOrProblem rows_of_side(const AgreementRule& rule, const AgreementRule::Side& side,
+                             const Traffic& traffic) {
+    const ResultRule as_result{side.name, ResultRule::Comparison::kLastValuePerKey, side.listing};
+    if (side.listing) {
+        TRY(records_of_listing(as_result, traffic.history));
+        return side.rows;
+    }
+    const auto change_of = [&](const Item& item, const Traffic&) {
+        return sim::optional_at(
+            rule.changes,
+            fmt::format("{}/{}", traffic.book.sends().producer_name(item.send.producer),
+                        item.send.number));
+    };
+    const auto changes = TRY(records_of_topic<RowChange>(as_result, traffic, change_of));
+    RowsByKey table;
+    for (const RowChange& each : changes) table.apply(each);
+    return table.rows();
+}
+
+void check_agreement(const AgreementRule& rule, const Traffic& traffic, Findings& findings,
+                     OutsideEvidence& outside) {
+    if (std::string why = why_incomplete(traffic.history); !why.empty())
+        return add_doubt(findings, std::move(why));
+    const auto expected = rows_of_side(rule, rule.of, traffic);
+    const auto found = rows_of_side(rule, rule.with, traffic);
+    if (!expected || !found) return add_doubt(findings, (expected ? found : expected).error());
+    if (expected->empty() && found->empty())
+        return add_doubt(findings,
+                         fmt::format("{} and {} are empty", rule.of.name, rule.with.name));
+    ResultSummary summary = difference_of(
+        {rule.with.name, ResultRule::Comparison::kLastValuePerKey}, *expected, *found);
+    summary.table = rule.of.name;
+    add_comparison(summary, std::ssize(*found), traffic.history, findings, outside);
+}
+
 }  // namespace
 
 void check_results(const Traffic& traffic, OutsideEvidence& outside) {
     const AppSetup& setup = traffic.setup;
     Findings& findings = outside.findings.emplace_back(Findings{
         .property = Property::kAppResult,
-        .guarantee = setup.results.empty() ? not_guaranteed("the scenario has no [[app.result]]")
-                                           : guaranteed("the scenario has an [[app.result]]")});
-    if (setup.results.empty()) return;
-    outside.observed = observe_results(traffic);
-    if (setup.references.empty()) return add_doubt(findings, "there was no run without faults");
-    if (std::string doubt = doubt_about(outside.observed, setup); !doubt.empty())
-        return add_doubt(findings, std::move(doubt));
-    findings.was_tested = true;
-    for (std::size_t i = 0; i < setup.results.size(); ++i) {
-        const ResultRecords& found = outside.observed.results[i];
-        const ResultSummary& summary = outside.results.emplace_back(
-            difference_of(setup.results[i], setup.references.front().results[i], found));
-        findings.exposure["records"] += summary.records;
-        if (summary.differing == 0) continue;
-        PropertyVerdict description;
-        tell_difference(summary, traffic.history, description);
-        const bool is_first = findings.violations.empty();
-        outside.impacts.push_back(
-            {Impact::kWrong, summary.differing,
-             std::max({summary.differing, summary.records, std::ssize(found)}),
-             "results in " + summary.of + (is_first ? " differ from the run without faults" : ""),
-             is_first ? std::string(to_string(findings.property)) : "", description.summary});
-        findings.violations.push_back(
-            client_error(description, *findings.guarantee, summary.differing));
-    }
+        .guarantee = !setup.results.empty() ? guaranteed("the scenario has an [[app.result]]")
+                     : !setup.agreements.empty()
+                         ? guaranteed("the scenario has an [[app.agreement]]")
+                         : not_guaranteed("the scenario has no [[app.result]]")});
+    if (!setup.results.empty()) compare_with_references(traffic, findings, outside);
+    for (const AgreementRule& each : setup.agreements)
+        check_agreement(each, traffic, findings, outside);
 }
 
 void check_exit_of_check(const Traffic& traffic, OutsideEvidence& outside) {

@@ -11,6 +11,7 @@ namespace assize::checkers::app {
 
 /// Sets OutsideEvidence::observed, and compares it with AppSetup::references. The comparison is
 /// undecided unless all references agree, have the same input as this run, and are not empty.
+/// Also checks AppSetup::agreements.
 void check_results(const Traffic& traffic, OutsideEvidence& outside);
 
 /// Judges the exit code of the scenario's check. It counts only if the application has finished.

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/app/agreement.h"
 #include "checkers/app/app_history.h"
 #include "checkers/core/delivery_summary.h"
 #include "checkers/run/run_state.h"
@@ -76,6 +77,7 @@ struct AppSetup {
     /// The timeout of the table [app], or std::nullopt if the scenario has no such table.
     std::optional<sim::Duration> timeout = std::nullopt;
     std::vector<ResultRule> results = {};
+    std::vector<AgreementRule> agreements = {};
     /// The results of the runs without faults. The list is empty in such a run itself.
     std::vector<ObservedResults> references = {};
     std::string check = {};  // The scenario's check in backticks, or an empty string.
@@ -83,6 +85,10 @@ struct AppSetup {
     /// The time from the last fault or input until the session stopped the application. It is not
     /// set if the application has exited by itself, and so can repeat nothing.
     std::optional<sim::Duration> calm_for = std::nullopt;
+
+    bool has_only_deliveries() const {
+        return results.empty() && agreements.empty() && check.empty();
+    }
 };
 
 /// Whether a consumer with isolation.level=read_committed can read a record at the end of the run.

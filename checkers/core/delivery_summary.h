@@ -55,6 +55,8 @@ struct ResultSummary {
     std::int64_t records = 0;  // The number of records that were expected, or of keys.
     std::int64_t differing = 0;
     std::vector<std::string> examples = {};  // Sentences about the first differences.
+    /// The table with which `of` must agree. If it is set, it takes the place of those runs.
+    std::string table = {};
 };
 
 /// A check that was not performed, because the session did not ask for it or because the run is

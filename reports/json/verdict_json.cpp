@@ -273,6 +273,7 @@ static void members(JsonMembers& json, checkers::ResultSummary& summary) {
     json.required("records", summary.records);
     json.required("differing", summary.differing);
     json.required("examples", summary.examples);
+    json.optional("table", summary.table, !summary.table.empty());
 }
 
 static void members(JsonMembers& json, checkers::MissingCheck& check) {

@@ -113,6 +113,11 @@ constexpr StepWords kStepSentences[] = {
     {model::AccessDecided::kName, "allowed=true",
      "{who} still allows {principal} the operation {operation} on {resource}"},
     // Consumers.
+    {model::StatusInvented::kName, "handled=true",
+     "{client} gets the status {status} for `{text}`, although {service} has handled it"},
+    {model::StatusInvented::kName, "",
+     "{client} gets the status {status} for `{text}`, which does not reach {service}"},
+    {model::ConnectorFailed::kName, "", "{what} fails"},
     {model::AppListed::kName, StepKind::kRead, "at the end, $1 prints `{line}`"},
     {model::AppCommandEnded::kName, StepKind::kRead, "at the end, $1 has no line for that record"},
     {"", StepKind::kRead, "{who} finds record $1 at offset $2", kMinor},

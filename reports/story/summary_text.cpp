@@ -200,6 +200,13 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
     for (const checkers::ResultSummary& each : verdict.results) {
+        if (!each.table.empty()) {
+            summaries.push_back({fmt::format("{} {} {} ({})", each.of,
+                                             each.differing == 0 ? "agrees with" : "differs from",
+                                             each.table, count_of(each.records, "row")),
+                                 each.examples});
+            continue;
+        }
         summaries.push_back({fmt::format("the result of {} {} the run without faults ({})", each.of,
                                          each.differing == 0 ? "is the same as in" : "differs from",
                                          count_of(each.records, "record")),

@@ -19,6 +19,14 @@ void add_command(std::vector<std::string>& all, const std::optional<std::string>
 
 }  // namespace
 
+bool has_program(const AppPlan& app) {
+    return !std::ranges::all_of(app.services, &ServicePlan::is_database);
+}
+
+const ServicePlan* first_worker_of(const AppPlan& app) {
+    return sim::find_by(app.services, true, &ServicePlan::is_worker);
+}
+
 std::vector<std::string> listings_of(const AppPlan& app) {
     std::vector<std::string> all;
     for (const DeliveryPlan& each : app.deliveries) {
@@ -26,6 +34,10 @@ std::vector<std::string> listings_of(const AppPlan& app) {
         add_command(all, each.to_command);
     }
     for (const ResultPlan& each : app.results) add_command(all, each.command);
+    for (const AgreementPlan& each : app.agreements) {
+        add_command(all, each.command);
+        add_command(all, each.other_command);
+    }
     return all;
 }
 
@@ -39,8 +51,11 @@ std::vector<std::string> commands_of(const AppPlan& app) {
     std::vector<std::string> all;
     for (const ServicePlan& each : app.services) {
         add_command(all, each.command);
-        const std::string server = each.kind == ServiceKind::kPostgres ? "postgres " : "mariadbd ";
+        const std::string server = each.is_worker()                      ? "connect-distributed "
+                                   : each.kind == ServiceKind::kPostgres ? "postgres "
+                                                                         : "mariadbd ";
         for (const std::string& option : options_of_server(each)) add_command(all, server + option);
+        for (const std::string& file : each.connectors) add_command(all, server + file);
         if (each.ready) add_command(all, each.ready->command);
     }
     add_command(all, app.setup);

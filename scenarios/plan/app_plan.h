@@ -65,6 +65,19 @@ struct ResultPlan {
     bool operator==(const ResultPlan&) const = default;
 };
 
+/// The guarantee that a table has the same rows as a topic or another table when the session ends.
+/// Invariant: Exactly one of `topic` and `other_command` is set. With `topic`, `columns` has
+/// entries.
+struct AgreementPlan {
+    std::string command = {};  // It prints one row on each line.
+    /// The last record of each key in this topic is a row, unless that record deletes the row.
+    std::optional<std::string> topic = std::nullopt;
+    std::optional<std::string> other_command = std::nullopt;
+    std::vector<IdentityPlan> columns = {};              // The parts of a record that form its row.
+    std::optional<sim::Duration> within = std::nullopt;  // See DeliveryPlan::within.
+    bool operator==(const AgreementPlan&) const = default;
+};
+
 /// The signs that a program has started.
 /// Invariant: At least one member is set.
 struct ReadyPlan {
@@ -73,12 +86,13 @@ struct ReadyPlan {
     bool operator==(const ReadyPlan&) const = default;
 };
 
-enum class ServiceKind : std::uint8_t { kPostgres, kMariaDb };
+enum class ServiceKind : std::uint8_t { kPostgres, kMariaDb, kConnect };
 inline constexpr std::size_t kMaxServices = 16;
 
 /// A program that Assize starts before the application, such as its database.
 /// Invariant: Exactly one of `kind` and `command` is set. Only with `command` can `ready` have a
-/// port, and only with `kind` can `config` have entries.
+/// port, and only with `kind` can `config` have entries. All services of the kind kConnect are
+/// workers of one cluster, and only the first of them has `plugins`, `connectors` and `release`.
 struct ServicePlan {
     std::string name = {};
     std::optional<ServiceKind> kind = std::nullopt;
@@ -88,6 +102,13 @@ struct ServicePlan {
     /// The time after SIGTERM at which it is killed.
     std::optional<sim::Duration> stop_within = std::nullopt;
 
+    // The paths start at AppPlan::folder.
+    std::optional<std::string> plugins = std::nullopt;  // A folder.
+    std::vector<std::string> connectors = {};           // JSON files.
+    std::optional<std::string> release = std::nullopt;  // A version of Kafka, or a folder.
+
+    bool is_worker() const { return kind == ServiceKind::kConnect; }
+    bool is_database() const { return kind && !is_worker(); }
     /// Returns the name of its simulated process and host, such as "service-db".
     std::string process() const { return "service-" + name; }
     std::optional<std::int32_t> own_port() const { return ready ? ready->port : std::nullopt; }
@@ -105,7 +126,7 @@ enum class AppUntil : std::uint8_t { kCaughtUp, kExit };
 /// The table [app] of a scenario file. It describes the user's application, which is started by
 /// `assize serve SCENARIO -- COMMAND`.
 struct AppPlan {
-    std::int32_t copies = 1;
+    std::int32_t copies = 1;  // It is 0 if the services are the whole application.
     /// When `assize serve` stops. The default is kCaughtUp if the scenario has producers.
     std::optional<AppUntil> until = std::nullopt;
     /// The longest time that the application may make no progress while its brokers are available.
@@ -117,6 +138,7 @@ struct AppPlan {
     std::map<std::string, std::map<std::string, std::int64_t>> offsets = {};
     std::vector<ServicePlan> services = {};
     std::vector<ResultPlan> results = {};
+    std::vector<AgreementPlan> agreements = {};
     // All commands of a scenario are run by `sh -c`.
     std::optional<std::string> setup = std::nullopt;  // It runs before the application starts.
     std::optional<std::string> load = std::nullopt;   // It runs beside the application.
@@ -130,13 +152,21 @@ struct AppPlan {
     bool operator==(const AppPlan&) const = default;
 };
 
+/// Returns true if the table has a delivery, a result or an agreement.
+inline bool has_expected_outputs(const AppPlan& app) {
+    return !app.deliveries.empty() || !app.results.empty() || !app.agreements.empty();
+}
+/// Returns true if a service can be a client of Kafka, so that a session needs no COMMAND.
+bool has_program(const AppPlan& app);
+/// Returns the first service of the kind kConnect, or null.
+const ServicePlan* first_worker_of(const AppPlan& app);
 /// Returns the distinct commands that print the inputs, outputs or results of the application. The
 /// number of a listing is its index.
 std::vector<std::string> listings_of(const AppPlan& app);
 /// Returns ServicePlan::config as options of the server, such as "--wal_level=replica".
 std::vector<std::string> options_of_server(const ServicePlan& service);
 /// Returns all commands of the table, which may run only with --allow-commands. A setting of a
-/// server counts as a command, because it can name a program or a file.
+/// server and a connector count as commands, because they can name a program or a file.
 std::vector<std::string> commands_of(const AppPlan& app);
 /// Returns the service that has this name, or whose process has this name, or null.
 const ServicePlan* find_service(const std::optional<AppPlan>& app, std::string_view name);

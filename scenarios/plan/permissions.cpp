@@ -82,13 +82,17 @@ bool is_version_of_kafka(const std::string& text) {
 
 sim::Result<void, std::string> confine_release(const std::string& release) {
     if (release.empty() || is_version_of_kafka(release)) return {};
-    const fs::path real = without_links(release);
+    return confine_jars(release).map_error(
+        [](const std::string& why) { return "expected a version such as 4.4.0; " + why; });
+}
+
+sim::Result<void, std::string> confine_jars(const fs::path& jars) {
+    const fs::path real = without_links(jars);
     for (const std::string& folder : allowed_jar_folders()) {
         if (!real.empty() && real == without_links(folder)) return {};
     }
-    return sim::Failure(fmt::format(
-        "expected a version such as 4.4.0; to execute the jars of this folder, add --allow-jars {}",
-        reports::for_shell(release)));
+    return sim::Failure(fmt::format("to execute the jars of this folder, add --allow-jars {}",
+                                    reports::for_shell(jars.string())));
 }
 
 bool is_file_name(std::string_view name) {

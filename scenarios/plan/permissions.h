@@ -37,6 +37,10 @@ bool is_version_of_kafka(const std::string& text);
 /// Fails: It is a folder that the command line does not name. The message names --allow-jars.
 sim::Result<void, std::string> confine_release(const std::string& release);
 
+/// Checks a folder of jars that an input file names.
+/// Fails: The command line does not name the folder. The message names --allow-jars.
+sim::Result<void, std::string> confine_jars(const std::filesystem::path& jars);
+
 /// Returns true if appending `name` to a folder cannot lead out of that folder.
 bool is_file_name(std::string_view name);
 

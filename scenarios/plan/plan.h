@@ -440,7 +440,8 @@ inline bool has_traffic(const Plan& plan) {
 /// Returns true if `assize serve` stops once the user's application has caught up with its input.
 /// Requires: The plan has an application.
 inline bool ends_when_caught_up(const Plan& plan) {
-    return (!plan.producers.empty() || plan.app->load) && plan.app->until != AppUntil::kExit;
+    const bool has_input = !plan.producers.empty() || plan.app->load;
+    return plan.app->copies == 0 || (has_input && plan.app->until != AppUntil::kExit);
 }
 /// Returns true if any simulated producer or pipeline writes in transactions.
 bool has_transactions(const Plan& plan);

@@ -115,7 +115,7 @@ std::vector<std::string> names_of_all(const Scenario& scenario) {
     std::ranges::move(names_of_clients(scenario), std::back_inserter(names));
     std::ranges::move(names_of_copies(scenario.app), std::back_inserter(names));
     if (!scenario.app) return names;
-    names.emplace_back(kAppTarget);
+    if (scenario.app->copies > 0) names.emplace_back(kAppTarget);
     for (const ServicePlan& each : scenario.app->services) names.push_back(each.name);
     return names;
 }
@@ -136,7 +136,10 @@ std::vector<std::string> names_of_the_same_kind(std::string_view text, const Sce
 
 std::string no_such_target(std::string_view text, const Scenario& scenario) {
     std::vector<std::string> known = names_of_all(scenario);
-    if (!scenario.app && (text == kAppTarget || text == kRandomApp || text == name_of_copy(1))) {
+    const bool names_app = text == kAppTarget || text == kRandomApp || text == name_of_copy(1);
+    if (names_app && scenario.app && scenario.app->copies == 0)
+        return fmt::format("the target '{}' needs -- COMMAND; or name a service", text);
+    if (names_app && !scenario.app) {
         return "this session has no application as a target; only `assize serve --set app.copies=1 "
                "-- COMMAND` starts one";
     }
@@ -237,7 +240,8 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
         if (!scenario.cluster.has_zookeeper()) return wrong;
         return wrong + "; 'controller' is the broker that was elected";
     }
-    if (target->kind == Kind::kRandomApp) return scenario.app ? "" : no_such_target(text, scenario);
+    if (target->kind == Kind::kRandomApp)
+        return scenario.app && scenario.app->copies > 0 ? "" : no_such_target(text, scenario);
     if (scenario.real_clients && target->kind == Kind::kRandomLeader) return "";
     if (scenario.real_clients && target->is_random()) {
         Scenario closed = scenario;

@@ -13,6 +13,7 @@
 #include "model/config/key_text.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/plan/format/java_properties.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "scenarios/plan/format/units.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/serve/app/programs.h"
@@ -85,7 +86,6 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
         return fmt::format("--security is '{}'; expected ssl, sasl_plaintext or sasl_ssl",
                            *options.security);
     }
-    if (options.virtual_time && options.command.empty()) return "--virtual-time needs -- COMMAND";
     if (options.virtual_time &&
         (options.speed != 1 || options.advertise || options.listen != ServeOptions().listen))
         return "--speed, --listen and --advertise do not work with --virtual-time";
@@ -228,7 +228,7 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
     if (!token) return sim::Failure(LoadError{ExitCode::kInternal, token.error()});
     // The advertised host may be a proxy for the brokers' ports, or a name that only containers
     // know. Use it only if the URL is printed for users of other machines.
-    const bool is_for_others = options.command.empty() &&
+    const bool is_for_others = options.command.empty() && !plan.app &&
                                os::kind_of_address(options.listen) != os::AddressKind::kLoopback;
     all.url = "http://" + serve::host_and_port(
                               is_for_others ? all.header.host : local_host(options), port->port());
@@ -309,8 +309,28 @@ sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOpti
         choice.settings.emplace_back(options.traffic ? "real_clients=beside"
                                                      : "real_clients=instead");
     }
-    return choice.path.empty() ? load_quiet_cluster(choice, options, secrets)
-                               : load_plan(choice, &secrets);
+    if (choice.path.empty()) return load_quiet_cluster(choice, options, secrets);
+    if (options.command.empty() && needs_no_command(choice))
+        choice.settings.emplace_back("app.copies=0");
+    return load_plan(choice, &secrets);
+}
+
+bool needs_no_command(const PlanChoice& choice) {
+    const auto text = read_chosen_text(choice);
+    if (!text || choice.path == kSwarmPath) return false;
+    Secrets unused;
+    const auto plan = load_plan(choice, *text, &unused);
+    // A plan states whether its session had a COMMAND.
+    return plan && plan->app && has_program(*plan->app) &&
+           plan->app->copies <= (is_plan(*text) ? 0 : 1);
+}
+
+std::optional<std::string> check_command(const Plan& plan,
+                                         const std::vector<std::string>& command) {
+    if (!plan.app || command.empty() == (plan.app->copies == 0)) return std::nullopt;
+    if (!command.empty()) return "app.copies is 0, so the services run without -- COMMAND";
+    return "this scenario tests an application; add its command after the options: -- COMMAND "
+           "[ARG...]";
 }
 
 ExitCode run_serve(ServeOptions options, const CommonOptions& common) {
@@ -327,14 +347,14 @@ ExitCode run_serve(ServeOptions options, const CommonOptions& common) {
     auto plan = load_served_plan(*choice, options, secrets);
     if (plan && options.security) plan = with_security_defaults(std::move(*plan));
     if (!plan) return print_error_lines(plan.error().code, plan.error().why);
-    if (plan->app && options.command.empty()) {
-        return print_error(ExitCode::kUsage,
-                           "this scenario tests an application; add its command after the options: "
-                           "-- COMMAND [ARG...]");
-    }
+    if (const auto wrong = check_command(*plan, options.command))
+        return print_error(ExitCode::kUsage, *wrong);
+    const bool has_programs = plan->app || !options.command.empty();
+    if (options.virtual_time && !has_programs)
+        return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");
     if (const auto checked = serve::check_programs(plan->app); !checked)
         return print_error_lines(checked.error().code, checked.error().why);
-    if (!options.command.empty() && !options.virtual_time && !common.quiet)
+    if (has_programs && !options.virtual_time && !common.quiet)
         serve::warn_of_inherited_urls(plan->app);
     plan->real_clients = options.traffic ? RealClientsRole::kBeside : RealClientsRole::kInstead;
     if (const auto prepared = prepare_real_nodes(*plan, options, common); !prepared)

@@ -87,7 +87,7 @@ void SessionFrontend::publish_addresses() {
     publish("ASSIZE_CLIENT_CONFIG", options_.client_config);
     // The program that started this session may report as a command does. The file is not in a run
     // folder, because test fixtures delete these folders while the session continues.
-    if (options_.ends_with_input && options_.command.empty()) {
+    if (options_.ends_with_input && !options_.has_programs) {
         if (const auto folder = os::make_private_folder()) {
             report_folder_ = *folder;
             open_report(*report_folder_);
@@ -105,8 +105,10 @@ void SessionFrontend::open_report(const std::filesystem::path& folder) {
 }
 
 void SessionFrontend::start_command() {
-    if (options_.command.empty())
+    if (!options_.has_programs)
         return say("The cluster is ready. Press Ctrl-C to end the session and see the result.");
+    if (clients_->application() && options_.programs.plan().copies == 0)
+        say("There is no COMMAND, so the services are the application.");
     std::error_code error;
     app_folder_ = std::filesystem::absolute(path_, error).replace_filename(kAppFolder);
     if (!std::filesystem::create_directory(app_folder_, error))
@@ -134,12 +136,12 @@ void SessionFrontend::start_command() {
 
 void SessionFrontend::publish_control() {
     const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
-    if (options_.command.empty())
+    if (!options_.has_programs)
         say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
     // With a command, print the token only to a terminal. Other output is often stored, for example
     // in the log of a CI job.
     const bool shows_token =
-        options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
+        !options_.has_programs || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
     if (shows_token || !options_.sockets) {
         say("The live page: " +
             (shows_token ? page : options_.url + "/ (your command has the token in ASSIZE_TOKEN)"));
@@ -217,7 +219,7 @@ std::vector<serve::Input> SessionFrontend::poll() {
         note_interruption();
         return {serve::Application::input_of({model::AppEnd::kInterrupted, false})};
     }
-    return stages_->advance(app, *watch_,
+    return stages_->advance(*clients_, *watch_,
                             LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested());
 }
 
@@ -243,11 +245,11 @@ void SessionFrontend::on_turn() {
 }
 
 bool SessionFrontend::is_over() {
-    if (options_.command.empty()) return is_stopping();
+    if (!options_.has_programs) return is_stopping();
     has_warned_ = has_warned_ || clients_->requests() > 0;
     const auto began = stages_ ? stages_->test_began_at() : sim::Duration::zero();
     if (began && elapsed() - *began > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
-        say_now(program_of(options_.command) +
+        say_now(options_.programs.program() +
                 " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
     }
     return watch_ ? is_app_over() : is_command_over();
@@ -313,7 +315,7 @@ void SessionFrontend::note_interruption() {
                       : was_interrupted_        ? ExitCode::kInterrupted
                                                 : ExitCode::kHeld;
     command_failure_ = {static_cast<int>(code),
-                        program_of(options_.command) + " was stopped before it had finished", true};
+                        options_.programs.program() + " was stopped before it had finished", true};
 }
 
 bool SessionFrontend::is_stopping() const {

@@ -34,8 +34,7 @@ struct SessionFrontendOptions {
     std::string url;  // The URL of the HTTP API.
     std::string token;
     bool opens_page;
-    /// The user's command. Empty if the user starts the clients separately.
-    std::vector<std::string> command;
+    bool has_programs;                    // False if the user starts the clients separately.
     std::optional<sim::Duration> length;  // The maximum length of the session.
     /// If true, the session ends when standard input is a pipe whose writer has closed it.
     bool ends_with_input;

@@ -77,7 +77,9 @@ private:
     const ServeOptions& options_;
     const CommonOptions& common_;
     const std::string path_ = options_.path.empty() ? "serve" : options_.path;
-    std::string plan_text_;  // The plan of the current cluster, as TOML.
+    const bool has_programs_ = plan_.app || !options_.command.empty();
+    const std::string program_;  // See Programs::program().
+    std::string plan_text_;      // The plan of the current cluster, as TOML.
     /// The virtual time that the cluster needs to boot. Booting takes almost no real time. The
     /// simulated clocks therefore start this far in the past, so that they show the real date when
     /// the cluster is ready.
@@ -109,6 +111,7 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
       served_(served),
       options_(options),
       common_(common),
+      program_(programs.program()),
       header_(open.header),
       client_config_(std::move(config)),
       session_({.bootstrap_servers = open.bootstrap_servers,
@@ -117,7 +120,7 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                 .url = open.url,
                 .token = open.token,
                 .opens_page = options.opens_page,
-                .command = options.command,
+                .has_programs = has_programs_,
                 .length = format::read_duration(options.length.value_or("")),
                 .ends_with_input = options.ends_with_input,
                 .sockets = open.sockets,
@@ -160,7 +163,7 @@ serve::LiveSourceOptions SessionLoop::source_options(serve::ServiceRelay& relay)
             .is_stopping = [this] { return session_.is_stopping(); },
             .stuck_after = format::read_duration(options_.stuck_after.value_or(""))
                                .value_or(plan_.app.value_or(AppPlan()).timeout),
-            .has_command = !options_.command.empty(),
+            .has_command = has_programs_,
             .poll = [this] { return session_.poll(); },
             .on_turn = [this] { session_.on_turn(); },
             .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
@@ -247,6 +250,7 @@ std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
     if (options_.length) words += " --for " + reports::for_shell(*options_.length);
     if (options_.stuck_after)
         words += " --stuck-after " + reports::for_shell(*options_.stuck_after);
+    if (options_.command.empty()) return words;
     return words + " -- " + command_without_secrets(options_.command, TextKind::kShell);
 }
 
@@ -285,10 +289,10 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
     // scenario file to which a check could be added.
     if (concerns_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
     for (const std::string& each : session_.obstacles()) outside.unknowns.push_back(each);
-    if (source_.is_resetting() || options_.command.empty()) return;
+    if (source_.is_resetting() || !has_programs_) return;
     outside.command_failure = session_.command_failure();
     if (session_.was_interrupted()) outside.unknowns.emplace_back("the session was interrupted");
-    if (!has_run()) outside.unknowns.push_back(program_of(options_.command) + " sent no request");
+    if (!has_run()) outside.unknowns.push_back(program_ + " sent no request");
 }
 
 /// Adds what a test expects and allows to the plan, so that a replay has the same result.
@@ -350,8 +354,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     summary.logged_errors = session_.take_logged_errors();
     // Leave the exit code out of the report, because with_command() may still change it. That
     // happens if the user's command has failed or has sent no request.
-    if (session_.command_failure() || (!options_.command.empty() && !has_run()))
-        summary.exit_code.reset();
+    if (session_.command_failure() || (has_programs_ && !has_run())) summary.exit_code.reset();
     const std::vector<FaultStatus> faults = clients_->faults();
     for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
         if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
@@ -392,12 +395,13 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
     }
     // If the user's command sent no Kafka request, the session fails even if faults were injected.
     // A test whose Kafka client never connected must not pass.
-    if (is_failure || options_.command.empty() || has_run()) return judged;
+    if (is_failure || !has_programs_ || has_run()) return judged;
     return print_error(
         ExitCode::kNothingRan,
-        fmt::format("nothing ran: {} sent no request to a broker; {}", program_of(options_.command),
-                    session_.has_rejected()
-                        ? "its connections were refused"
+        fmt::format("nothing ran: {} sent no request to a broker; {}", program_,
+                    session_.has_rejected() ? "its connections were refused"
+                    : options_.command.empty()
+                        ? "is -- COMMAND missing?"
                         : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
                           "foreground, since its descendants end with it"));
 }
@@ -437,7 +441,7 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
     std::optional<InterruptGuard> interrupt_guard(std::in_place);
     auto references = references_for(plan, options, common);
     if (!references) return print_error(ExitCode::kBadInput, references.error());
-    const auto programs = serve::Programs::make(plan.app, options.command, open.sockets);
+    const auto programs = serve::Programs::make(plan, options.command, open.sockets);
     if (!programs) return print_error_lines(programs.error().code, programs.error().why);
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "the session was interrupted before its start");

@@ -41,6 +41,11 @@ struct ServeOptions : PlanOptions {
     Limits limits = {};  // The limits apply to each cluster separately.
 };
 
+/// Returns true if the services of the scenario or the plan can be the whole application.
+bool needs_no_command(const PlanChoice& choice);
+/// Returns a message if the plan needs a COMMAND and `command` is empty, or the other way round.
+std::optional<std::string> check_command(const Plan& plan, const std::vector<std::string>& command);
+
 /// The open ports of all brokers, all ZooKeeper servers and the HTTP API.
 struct ServedPorts {
     serve::SessionHeader header;

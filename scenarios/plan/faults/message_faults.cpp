@@ -43,9 +43,14 @@ void check_error(const Message& message, KeyErrors& found) {
 
 void check_service(const Message& message, KeyErrors& found) {
     if (!message.api.empty()) found.push_back({"api", "'api' and 'service' contradict each other"});
-    if (message.is_in_broker() || message.fate == Message::Fate::kCorrupt)
+    if (message.fate == Message::Fate::kThrottle || message.fate == Message::Fate::kCorrupt)
         found.push_back(
-            {"fate", R"(a message of a service has the fate "drop", "delay" or "hold")"});
+            {"fate", R"(a message of a service has the fate "drop", "delay", "hold" or "error")"});
+    if (message.error) {
+        found.push_back({"error", "the error of a service is an HTTP status, as in status = 503"});
+    } else if (message.fate == Message::Fate::kError && !message.status) {
+        found.push_back({"", "the key 'status' is missing: an HTTP status such as 503"});
+    }
     if (message.client_id || message.topic || message.partition || message.group ||
         message.transactional_id)
         found.push_back(
@@ -93,6 +98,8 @@ KeyErrors Message::errors() const {
     if (fate != Fate::kError && error) {
         found.push_back({"error", "'error' is only allowed with fate = \"error\""});
     }
+    if (status && (fate != Fate::kError || !service))
+        found.push_back({"status", "'status' is only allowed with 'service' and fate = \"error\""});
     if (topic && partition) found.push_back({"topic", "'partition' already names the topic"});
     if (service) check_service(*this, found);
     if (command && !service)

@@ -72,6 +72,7 @@ struct Message {
     /// If this is set, the fault affects the messages between the application and this service.
     std::optional<std::string> service = std::nullopt;
     std::optional<std::string> command = std::nullopt;  // See is_wanted_command().
+    std::optional<std::int32_t> status = std::nullopt;  // Takes the place of `error` for a service.
     static void keys(auto add) {
         add(Key<&Message::api, as::Api>{
             "api", "Kafka's name for the request: Produce, Fetch ...; or a message of ZooKeeper"});
@@ -106,8 +107,12 @@ struct Message {
                                                "the duration of a delay, or the throttle time"});
         add(Key<&Message::error, as::Text>{
             "error", "with fate = \"error\": Kafka's name of the error, such as NOT_COORDINATOR"});
+        add(Key<&Message::status, as::Number<std::int32_t, 400, 599>>{
+            "status",
+            "with 'service' and fate = \"error\": the HTTP status that answers a request, or that "
+            "replaces a response"});
     }
-    /// Returns true if the fault changes the broker's response, and leaves the network alone.
+    /// Returns true if the fault changes the server's response, and leaves the network alone.
     bool is_in_broker() const { return fate == Fate::kError || fate == Fate::kThrottle; }
     KeyErrors errors() const;
     bool operator==(const Message&) const = default;

@@ -4,13 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <filesystem>
 #include <utility>
 
-#include "model/events/names.h"
 #include "model/metadata/topic_name.h"
-#include "scenarios/plan/format/settings_codec.h"
+#include "scenarios/plan/format/shell_command_codec.h"
 #include "scenarios/plan/format/tables.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
@@ -24,17 +22,9 @@ constexpr std::array kUntilWords{"caught_up", "exit"};
 constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-once"};
 constexpr std::array kOrderWords{"key", "partition"};
 constexpr std::array kComparisonWords{"records", "distinct-records", "last-value-per-key"};
-constexpr std::array kServiceKindWords{"postgres", "mariadb"};
 
-struct ShellCommandCodec : TextCodec {
-    static std::optional<type> read(ParseContext& context, const Value& value) {
-        const std::string* text = value.text();
-        if (text && text->find_first_not_of(" \t\n") != text->npos &&
-            text->find('\0') == text->npos)
-            return *text;
-        return context.expect(value, "a command of the shell");
-    }
-};
+constexpr std::string_view kTopicOrCommand =
+    R"(expected the name of a topic, or a command such as { command = "psql ..." })";
 
 /// The table { command = "..." }, which takes the place of a topic.
 struct ListingTable {
@@ -46,46 +36,36 @@ Fields<ListingTable> fields_of(TableOf<ListingTable>) {
         "command", "a command that prints one record on each line", Presence::kRequired)};
 }
 
+struct ListingCodec {
+    using type = std::string;
+    using Listing = StructCodec<ListingTable>;
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        return Listing::read(context, value).transform([](const ListingTable& table) {
+            return table.command;
+        });
+    }
+    static Value write(const type& command) { return Listing::write({command}); }
+    static Table schema(Language language) { return Listing::schema(language); }
+};
+
 /// Returns a field that is read into `topics`, or into `command` if it is a ListingTable.
 template <auto topics, class Codec, auto command>
 auto topic_or_command(std::string_view name, std::string_view documentation,
                       Presence presence = Presence::kOptional) {
     using S = decltype(field_detail::struct_of(command));
-    using Listing = StructCodec<ListingTable>;
     Field<S> made = field<topics, Codec>(name, documentation, presence);
     made.read = [](ParseContext& context, const Value& value, S& into) {
         if (!value.table()) return field<topics, Codec>("", "").read(context, value, into);
-        into.*command = Listing::read(context, value)->command;
+        into.*command = ListingCodec::read(context, value);
     };
     made.write = [](const S& from, const S* base) -> std::optional<Value> {
-        if (from.*command) return Listing::write({*(from.*command)});
+        if (from.*command) return ListingCodec::write(*(from.*command));
         return field<topics, Codec>("", "").write(from, base);
     };
     made.schema = [](Language language) {
-        return either(Codec::schema(language), Listing::schema(language));
+        return either(Codec::schema(language), ListingCodec::schema(language));
     };
     return made;
-}
-
-/// Returns true if the text starts with a letter, and has only letters, digits, '_' and '-'.
-bool is_plain_word(std::string_view text) {
-    const auto fits = [](unsigned char each) {
-        return std::isalnum(each) || each == '_' || each == '-';
-    };
-    return !text.empty() && std::isalpha(static_cast<unsigned char>(text.front())) &&
-           std::ranges::all_of(text, fits);
-}
-
-/// Returns why a service cannot have this name, or an empty string.
-std::string validate_name_of_service(const std::string& name, const Scenario& scenario) {
-    const auto target = parse_target(name);
-    const bool is_taken = !target || target->kind != TargetText::Kind::kName ||
-                          name == kAppTarget || name == "outside" ||
-                          model::role_of_process(name) != model::ProcessRole::kOther ||
-                          sim::contains(names_of_clients(scenario), name);
-    if (is_taken) return fmt::format("'{}' is another target already; choose another name", name);
-    if (std::ranges::count(scenario.app->services, name, &ServicePlan::name) == 1) return "";
-    return fmt::format("two services have the name '{}'", name);
 }
 
 /// Rejects a fault that names a service, but cannot affect one.
@@ -149,8 +129,7 @@ void validate_start_offset(ParseContext& context, const Entry& entry) {
 void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
     context.validate_later(location, [topic](const Scenario& scenario) -> std::string {
         if (scenario.app->identity.contains(topic)) return "";
-        if (!model::metadata::is_valid_topic_name(topic))
-            return R"(expected the name of a topic, or a command such as { command = "psql ..." })";
+        if (!model::metadata::is_valid_topic_name(topic)) return std::string(kTopicOrCommand);
         const std::vector<std::string> known = sim::keys_of(scenario.app->identity);
         return fmt::format(R"(the records of '{0}' have no identity{1}; add one to [app], such )"
                            R"(as identity = {{ "{0}" = "value" }})",
@@ -182,50 +161,6 @@ void reject_with_app(ParseContext& context, SourceLocation location, std::string
         return scenario.app ? message : "";
     });
 }
-
-struct ServiceKindCodec : WordCodec<ServiceKind, kServiceKindWords> {
-    static std::optional<ServiceKind> read(ParseContext& context, const Value& value) {
-        if (!value.text() || sim::contains(kServiceKindWords, *value.text()))
-            return EnumCodec::read(context, value);
-        return context.expect(value, R"("postgres", "mariadb", or a 'command' instead of 'kind')");
-    }
-};
-
-/// The settings of a database server. The server itself rejects the keys that it does not know.
-struct ServerSettingsCodec {
-    using type = std::map<std::string, std::string>;
-    /// These keys would move the server's data or its socket, or open it to other machines.
-    static constexpr std::string_view kOwnKeys[] = {
-        "bind_address", "data_directory",  "datadir", "listen_addresses",        "pid_file",
-        "port",         "skip_networking", "socket",  "unix_socket_directories", "user"};
-
-    static std::optional<type> read(ParseContext& context, const Value& value) {
-        if (!value.table()) return context.expect(value, "a table of the server's settings");
-        const FlatSettings flat = read_flat(context, value).value();
-        for (const auto& [key, text] : flat.settings) {
-            std::string name = key;
-            for (char& each : name)
-                each = each == '-' || each == '.'
-                           ? '_'
-                           : static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
-            if (!is_plain_word(name) || text.find('\0') != text.npos) {
-                context.reject(flat.locations.at(key),
-                               "expected a setting such as work_mem = \"8MB\"");
-            } else if (sim::contains(kOwnKeys, name)) {
-                context.reject(
-                    flat.locations.at(key),
-                    fmt::format("Assize chooses '{}'; to set it, start the server with a "
-                                "'command' instead of 'kind'",
-                                key));
-            }
-        }
-        return type(flat.settings.begin(), flat.settings.end());
-    }
-    static Value write(const type& settings) {
-        return write_settings({settings.begin(), settings.end()});
-    }
-    static Table schema(Language) { return map_schema(Table()); }
-};
 
 }  // namespace
 
@@ -316,80 +251,43 @@ Fields<ResultPlan> fields_of(TableOf<ResultPlan>) {
     };
 }
 
-Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>) {
-    return {field<&ReadyPlan::port, NumberCodec<std::int32_t, 1, 65'535>>(
-                "port", "the TCP port on which the program listens"),
-            field<&ReadyPlan::command, ShellCommandCodec>(
-                "command", "a command that is repeated until it exits with 0")};
-}
-
-void validate_table(ParseContext& context, const Value& value, ReadyPlan&) {
-    if (!value.has("port") && !value.has("command"))
-        context.reject(value.location, "'ready' needs a 'port', a 'command' or both");
-}
-
-Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
-    using S = ServicePlan;
+Fields<AgreementPlan> fields_of(TableOf<AgreementPlan>) {
+    using A = AgreementPlan;
     return {
-        field<&S::name, TextCodec>("name", "its name, which faults use as a target",
-                                   Presence::kRequired),
-        field<&S::kind, ServiceKindCodec>(
-            "kind",
-            R"("postgres" or "mariadb" starts the installed server with an empty database)"),
-        field<&S::config, ServerSettingsCodec>("config", "with 'kind': the settings of the server"),
-        field<&S::command, ShellCommandCodec>(
-            "command", "instead of 'kind': a command that stays in the foreground"),
-        field<&S::ready, StructCodec<ReadyPlan>>(
-            "ready", "the signs that it is ready; default with 'command': it is ready at once"),
-        field<&S::stop_within, DurationCodec<1'000'000>>(
-            "stop_within", "the time after SIGTERM at which it is killed; default: up to 30s"),
+        field<&A::command, ListingCodec>("of", "a command that prints the rows of a table",
+                                         Presence::kRequired),
+        topic_or_command<&A::topic, TextCodec, &A::other_command>(
+            "with",
+            "a topic that has these rows as the last records of their keys, or a command that "
+            "prints them",
+            Presence::kRequired),
+        field<&A::columns, OneOrListCodec<IdentityCodec>>(
+            "columns", "with a topic: the part of a record for each column, as in 'identity'"),
+        field<&A::within, DurationCodec<1'000'000>>(
+            "within", "how long a change is waited for; default: as for a delivery"),
     };
 }
 
-void validate_table(ParseContext& context, const Value& value, ServicePlan& service) {
-    if (value.has("kind") == value.has("command")) {
-        context.reject(value.location, value.has("kind")
-                                           ? "'kind' and 'command' contradict each other"
-                                           : "a service needs a 'kind' or a 'command'");
-    } else if (service.kind && service.own_port()) {
-        context.reject(location_of(value, "ready"), "with 'kind', Assize chooses the port");
-    } else if (service.command && value.has("config")) {
-        context.reject(location_of(value, "config"), "'config' is only allowed with 'kind'");
+void validate_table(ParseContext& context, const Value& value, AgreementPlan& agreement) {
+    if (agreement.topic && !model::metadata::is_valid_topic_name(*agreement.topic)) {
+        context.reject(location_of(value, "with"), std::string(kTopicOrCommand));
+    } else if (agreement.topic && !value.has("columns")) {
+        context.reject(value.location, R"(the key 'columns' is missing, such as )"
+                                       R"(["json:after.id", "json:after.status"])");
+    } else if (agreement.other_command && value.has("columns")) {
+        context.reject(location_of(value, "columns"), "'columns' is only allowed with a topic");
+    } else if (agreement.other_command == agreement.command) {
+        context.reject(location_of(value, "with"), "expected another command than 'of'");
     }
-    if (!value.has("name")) return;
-    if (!is_plain_word(service.name) || service.name.size() > 32) {
-        return context.reject(location_of(value, "name"),
-                              "expected a short name of letters and digits, such as \"db\"");
-    }
-    context.validate_later(location_of(value, "name"), validate_name_of_service, service.name);
-}
-
-void validate_service_message(ParseContext& context, SourceLocation location,
-                              const std::string& service, const std::string& command) {
-    if (!command.empty() && !is_plain_word(command)) {
-        return context.reject(
-            location, fmt::format(R"(expected the first word of a command, such as "COMMIT", )"
-                                  "found '{}'",
-                                  command));
-    }
-    context.validate_later(location, [service](const Scenario& scenario) -> std::string {
-        if (const ServicePlan* found = find_service(scenario.app, service)) {
-            if (found->has_port()) return "";
-            return fmt::format("the service '{}' has no port; add ready = {{ port = N }}", service);
-        }
-        const auto known = sim::collect<std::string>(scenario.app.value_or(AppPlan()).services,
-                                                     &ServicePlan::name);
-        return fmt::format("there is no [[app.service]] with the name '{}'{}", service,
-                           did_you_mean(service, known));
-    });
 }
 
 Fields<AppPlan> fields_of(TableOf<AppPlan>) {
     using A = AppPlan;
     using Offsets = MapCodec<NumberCodec<std::int64_t, 0, 1'000'000'000>, validate_start_offset>;
     return {
-        field<&A::copies, NumberCodec<std::int32_t, 1, kMaxAppCopies>>(
-            "copies", "the number of its processes: app-1, app-2 ...; default: 1"),
+        field<&A::copies, NumberCodec<std::int32_t, 0, kMaxAppCopies>>(
+            "copies",
+            "the number of its processes: app-1, app-2 ...; default: 1, or 0 without COMMAND"),
         field<&A::until, WordCodec<AppUntil, kUntilWords>>(
             "until",
             R"(the end of the session: "exit" of all copies, or also "caught_up" with the )"
@@ -419,6 +317,8 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
                                             "a command that runs at the end, and must exit with 0"),
         field<&A::results, ListCodec<ExplicitCodec<ResultPlan>>>(
             "result", "a result that must be the same as in a run without faults"),
+        field<&A::agreements, ListCodec<ExplicitCodec<AgreementPlan>>>(
+            "agreement", "a table that must have the same rows as a topic or another table"),
         field<&A::folder, TextCodec>("folder", "the working folder of the commands", In::kPlans),
     };
 }
@@ -431,10 +331,14 @@ void validate_table(ParseContext& context, const Value& value, AppPlan& app) {
     });
     if (!context.is_plan() && !commands_of(app).empty())
         app.folder = std::filesystem::path(context.path()).parent_path();
-    if (app.services.size() > kMaxServices) {
-        context.reject(location_of(value, "service"),
-                       fmt::format("expected at most {} services", kMaxServices));
+    if (const Entry* services = value.table()->find("service"))
+        validate_services(context, services->value, app);
+    if (app.copies == 0 && !has_program(app)) {
+        context.reject(location_of(value, "copies"),
+                       "without copies, the application needs a service that is no database");
     }
+    if (app.copies == 0 && app.until == AppUntil::kExit)
+        context.reject(location_of(value, "until"), "without COMMAND, nothing can exit");
     if (app.ready && !value.has("load"))
         context.reject(location_of(value, "ready"), "'ready' is only allowed with 'load'");
     if (app.until != AppUntil::kCaughtUp || app.load) return;

@@ -126,9 +126,13 @@ Fields<CertificatePlan> fields_of(TableOf<CertificatePlan>);
 Fields<SecurityPlan> fields_of(TableOf<SecurityPlan>);
 Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>);
 Fields<ResultPlan> fields_of(TableOf<ResultPlan>);
+Fields<AgreementPlan> fields_of(TableOf<AgreementPlan>);
+void validate_table(ParseContext& context, const Value& value, AgreementPlan& agreement);
 Fields<ReadyPlan> fields_of(TableOf<ReadyPlan>);
 void validate_table(ParseContext& context, const Value& value, ReadyPlan& ready);
 Fields<ServicePlan> fields_of(TableOf<ServicePlan>);
+/// Checks the rules that concern several services. `list` is the value of the key `service`.
+void validate_services(ParseContext& context, const Value& list, const AppPlan& app);
 Fields<AppPlan> fields_of(TableOf<AppPlan>);
 Fields<Scenario> fields_of(TableOf<Scenario>);
 

@@ -367,6 +367,7 @@ FaultDescription description_of(const fault::Message& message, const Names& from
     if (!to.empty()) what += " to " + reports::listed(to);
     if (message.by != sim::Duration::zero()) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
+    if (message.status) what += fmt::format(" with the status {}", *message.status);
     if (message.chance) what += ", with a chance of " + to_words(*message.chance);
     const FaultWords words = message.is_in_broker()         ? kInjectedResponseWords
                              : message.nth || message.count ? kSomeMessagesWords
@@ -430,6 +431,23 @@ Effect of_responses(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     return effect;
 }
 
+/// Completes `effect` for a fault that answers the HTTP requests to a service.
+Effect of_statuses(Effect effect, const std::shared_ptr<MessageChoice>& choice,
+                   const World& world) {
+    const auto rule = std::make_shared<const StatusRule>([choice](const HttpMessage& sent) {
+        const fault::Message& message = choice->message();
+        const bool is_selected =
+            (sent.side == model::MessageSide::kRequest) == (message.side == Side::kRequest) &&
+            choice->selects(sent.from, sent.to) &&
+            (!message.command || is_wanted_command(*message.command, sent.method));
+        return is_selected && choice->takes() ? message.status : std::nullopt;
+    });
+    auto& rules = world.external_clients()->status_rules();
+    effect.act = [&rules, rule] { rules.push_back(rule); };
+    effect.revert = [&rules, rule] { std::erase(rules, rule); };
+    return effect;
+}
+
 EffectResult make_effect(const fault::Message& message, const FaultTools& tools) {
     const World& world = tools.world;
     if (!message.service && std::ranges::count(fault::api_names(), message.api) == 0) {
@@ -462,6 +480,7 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
                 [&simulation, rest, end] { simulation.at(simulation.now() + rest, end); });
         };
     }
+    if (message.status) return of_statuses(std::move(effect), choice, world);
     return message.is_in_broker() ? of_responses(std::move(effect), choice, world)
                                   : of_frames(std::move(effect), choice, tools);
 }

@@ -1,15 +1,18 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checkers/core/run_config.h"
 #include "model/config/client_config.h"
 #include "model/types.h"
 #include "model/wire/record.h"
 #include "scenarios/plan/topic_plan.h"
+#include "scenarios/run/target/service_frames.h"
 #include "sim/time.h"
 
 namespace assize::checkers {
@@ -77,6 +80,8 @@ public:
     virtual std::string_view state_topic_of(std::string_view name) const = 0;
     /// Returns a topic with its initial settings, or null if the topic never existed.
     virtual const TopicPlan* topic_as_created(const std::string& name) const = 0;
+    /// Returns the faults that answer HTTP requests to services. A fault adds and removes itself.
+    virtual std::vector<std::shared_ptr<const StatusRule>>& status_rules() const = 0;
     /// Checks whether the cluster has understood the requests so far.
     virtual void check_requests(checkers::OutsideEvidence& outside) const = 0;
     /// Checks the application's own guarantees, after the last event.

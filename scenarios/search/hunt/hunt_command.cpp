@@ -48,6 +48,7 @@
 #include "scenarios/search/hunt/saved_hunt.h"
 #include "scenarios/search/hunt/systematic_source.h"
 #include "scenarios/serve/app/programs.h"
+#include "scenarios/serve/session_loop.h"
 #include "sim/native/os/folder_lock.h"
 #include "sim/native/os/stopwatch.h"
 #include "sim/native/os/subprocess.h"
@@ -301,7 +302,7 @@ constexpr const char* kHuntNotEnded = "the hunt has not ended";
 void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
-    const bool has_command = !settings.command.empty();
+    const bool has_command = settings.has_sessions;
     fmt::print(stderr, "assize: hunting in {} from seed {}{}, with {} at a time{}\n",
                settings.paths.empty() ? (has_command ? "the default cluster" : "random clusters")
                                       : reports::listed(settings.paths),
@@ -315,7 +316,7 @@ HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& 
     HuntResult result{
         .seed = options.seed,
         .parts = {{with_hunt_options(options.command, options.corpus_option), options.shard}}};
-    if (!settings.command.empty()) result.sessions.emplace();
+    if (settings.has_sessions) result.sessions.emplace();
     return result;
 }
 
@@ -324,7 +325,7 @@ HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& 
 HuntFiles files_of_hunt(const HuntSettings& settings, const HuntOptions& options) {
     HuntFiles files{settings.folder(options.shard), settings.junit};
     if (!options.systematic || options.systematic->skipped == 0) return files;
-    files.has_real_time = !settings.command.empty() && !settings.virtual_time;
+    files.has_real_time = settings.has_sessions && !settings.virtual_time;
     auto earlier = read_part(files.folder);
     files.lacks_earlier = !earlier || !earlier->systematic ||
                           earlier->systematic->identity() != options.systematic->cases.identity();
@@ -428,7 +429,7 @@ ExitCode run_one_case(const Plan& plan, std::uint64_t first_seed, std::vector<st
     if (common.json) words.emplace_back("--json");
     if (common.quiet) words.emplace_back("--quiet");
     if (common.verbose) words.emplace_back("--verbose");
-    if (!settings.command.empty()) words.insert(words.end(), {"--port=0", "--"});
+    if (settings.has_sessions) words.insert(words.end(), {"--port=0", "--"});
     words.insert(words.end(), settings.command.begin(), settings.command.end());
     auto arguments = sim::collect<char*>(
         words, [](const std::string& each) { return const_cast<char*>(each.c_str()); });
@@ -513,14 +514,19 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
     if (settings.merges) return run_merge(std::move(settings), common);
-    if (settings.is_real() && !settings.command.empty())
+    settings.has_sessions =
+        !settings.command.empty() ||
+        (settings.paths.size() == 1 && needs_no_command({.path = settings.paths.front(),
+                                                         .settings = settings.settings,
+                                                         .broker_config = settings.broker_config}));
+    if (settings.is_real() && settings.has_sessions)
         return print_error(ExitCode::kUsage,
                            "--on, --clients and --compare do not work with -- COMMAND");
     if (!settings.is_real() && settings.screen != HuntSettings::kUsualScreen)
         return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
     if (!settings.is_real() && (settings.stalls || settings.coverage))
         return print_error(ExitCode::kUsage, "--stalls and --coverage need --on or --clients");
-    if (!settings.command.empty()) return run_application_hunt(settings, common);
+    if (settings.has_sessions) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
     if (settings.virtual_time)
         return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");

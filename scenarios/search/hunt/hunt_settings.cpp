@@ -151,20 +151,25 @@ sim::Result<PlanSource, LoadError> plan_source(const HuntSettings& settings,
 /// is empty, the plans use the default cluster of `assize serve`.
 /// Fails: the error is kUsage if there are several paths, or if the path asks for random clusters
 /// (kSwarmPath).
-sim::Result<PlanSource, LoadError> application_source(const std::vector<std::string>& paths,
+sim::Result<PlanSource, LoadError> application_source(const HuntSettings& settings,
                                                       const PlanChoice& choice) {
+    const std::vector<std::string>& paths = settings.paths;
+    ServeOptions served;
+    served.command = settings.command;
     const std::string path = paths.empty() ? "" : paths.front();
     if (paths.size() > 1 || path == kSwarmPath) {
         return sim::Failure(bad_usage("with COMMAND, a hunt takes one scenario or plan, or none"));
     }
-    const auto load = [path, choice](std::uint64_t seed) {
+    const auto load = [path, choice, served](std::uint64_t seed) {
         Secrets unused;
         PlanChoice of_session = choice;
         of_session.path = path;
         of_session.seed = seed;
-        return load_served_plan(of_session, {}, unused);
+        return load_served_plan(of_session, served, unused);
     };
     const Plan first = TRY(load(1));
+    if (const auto wrong = check_command(first, settings.command))
+        return sim::Failure(bad_usage(*wrong));
     const auto plan_for = [load, first](std::uint64_t seed) {
         // Fall back to the plan that was loaded first, in case the file was deleted during the
         // hunt.
@@ -238,7 +243,7 @@ std::optional<LoadError> take_seed(const std::string& text, std::uint64_t& seed)
 
 std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& limits) {
     if (settings.budget.empty()) {
-        if (!limits.runs && settings.command.empty()) limits.budget_seconds = kDefaultBudgetSeconds;
+        if (!limits.runs && !settings.has_sessions) limits.budget_seconds = kDefaultBudgetSeconds;
         return std::nullopt;
     }
     const auto budget = format::read_duration(settings.budget);
@@ -280,10 +285,10 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (permissions().commands) command += " --allow-commands";
     // When hunting in a real application, include --budget in the command. The budget determines
     // the durations of the faults, so the same seed with another budget gives different plans.
-    if (!settings.command.empty() && !settings.budget.empty())
+    if (settings.has_sessions && !settings.budget.empty())
         command += " --budget " + reports::for_shell(settings.budget);
     // Some applications cannot run twice at the same time.
-    if (!settings.command.empty() && settings.workers == "1") command += " -j1";
+    if (settings.has_sessions && settings.workers == "1") command += " -j1";
     return command + policy_options(settings.caveats, settings.strict) +
            given_permission_options() + application_words(settings);
 }
@@ -296,7 +301,7 @@ std::optional<LoadError> take_systematic(const HuntSettings& settings, HuntOptio
         if (settings.depth.empty() && first_case.empty()) return std::nullopt;
         return bad_usage("--depth, --from-case and --case need --systematic or -- COMMAND");
     }
-    if (settings.command.empty() && (settings.paths.size() != 1 || settings.paths[0] == kSwarmPath))
+    if (!settings.has_sessions && (settings.paths.size() != 1 || settings.paths[0] == kSwarmPath))
         return bad_usage("--systematic takes exactly one scenario or plan");
     if (!settings.depth.empty() && settings.depth != "1" && settings.depth != "2")
         return bad_usage(fmt::format("--depth is '{}'; it is 1 or 2", settings.depth));
@@ -407,7 +412,7 @@ std::vector<CorpusEntry> select_from_corpus(std::vector<CorpusEntry> corpus,
     std::vector<CorpusEntry> selected;
     for (CorpusEntry& each : corpus) {
         if (!each.error.empty()) print_error_lines(ExitCode::kBadInput, each.error);
-        if (each.plan.app.has_value() == settings.command.empty() ||
+        if (each.plan.app.has_value() != settings.has_sessions ||
             (each.needs_comparison() && !settings.compare) || !bugs.contains(each.plan.cluster.bug))
             continue;
         if (auto present = present_plan(each.plan, source, files)) {
@@ -447,7 +452,7 @@ std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& 
     HuntLimits& limits = options.limits;
     std::int64_t workers = os::number_of_cores();
     // Sessions in real time mostly wait, so several of them can share a core.
-    if (!settings.command.empty() && !settings.virtual_time)
+    if (settings.has_sessions && !settings.virtual_time)
         workers = std::min(workers * kSessionsOfCore, kSessionsUsual);
     if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
     if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
@@ -499,8 +504,8 @@ sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
     }
     options.command = command_without_limits(settings, options.seed);
     if (auto wrong = take_systematic(settings, options)) return sim::Failure(std::move(*wrong));
-    options.source = TRY(settings.command.empty() ? plan_source(settings, choice, options.seed)
-                                                  : application_source(settings.paths, choice));
+    options.source = TRY(settings.has_sessions ? application_source(settings, choice)
+                                               : plan_source(settings, choice, options.seed));
     if (options.limits.runs != 0) options.scenarios = settings.paths;
     std::erase(options.scenarios, kSwarmPath);
     if (options.systematic) {

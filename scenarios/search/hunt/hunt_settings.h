@@ -32,8 +32,8 @@ struct HuntSettings {
     std::string junit;
     std::string bug;
     std::string speed;
-    /// The command that starts the application. If it is empty, the hunt uses simulated clients.
-    std::vector<std::string> command;
+    std::vector<std::string> command;  // The command that starts the application.
+    bool has_sessions = false;         // False if the hunt uses simulated clients.
     std::vector<std::string> settings;
     std::optional<std::string> broker_config;
     checkers::CaveatPolicy caveats;
@@ -60,7 +60,7 @@ struct HuntSettings {
     /// It is a pointer because only the full `assize` program links MPI.
     std::unique_ptr<Ranks> (*join_ranks)() = nullptr;
 
-    bool is_systematic() const { return systematic || !command.empty(); }
+    bool is_systematic() const { return systematic || has_sessions; }
     bool is_real() const { return on || clients || compare; }
     /// Returns the folder for the results. This is `out` if it is set, and otherwise a folder for
     /// the shard below out/.

@@ -35,13 +35,25 @@ std::string identity_in_words(const IdentityPlan& plan) {
     return plan.part == kKey ? "key" : "value";
 }
 
-/// Returns a command in backticks, on one short line.
+/// Returns a command in backticks, on one short line. Its end stays, because a query is there.
 std::string command_in_words(std::string_view script) {
-    const std::string command = without_secrets(script, TextKind::kShell);
-    constexpr std::size_t kMaxColumns = 60;
-    std::string text(command.substr(0, kMaxColumns));
+    std::string text = without_secrets(script, TextKind::kShell);
+    constexpr std::size_t kColumnsOfStart = 12, kColumnsOfEnd = 48;
+    if (text.size() > kColumnsOfStart + kColumnsOfEnd + 3)
+        text.replace(kColumnsOfStart, text.size() - kColumnsOfStart - kColumnsOfEnd, "...");
     std::ranges::replace_if(text, [](char each) { return each < ' ' || each > '~'; }, ' ');
-    return fmt::format("`{}{}`", text, command.size() > kMaxColumns ? "..." : "");
+    return fmt::format("`{}`", text);
+}
+
+/// The checkers tell listings apart by these names, so equal names get a number.
+std::string name_of_listing(const AppPlan& app, const std::string& command) {
+    const std::string name = command_in_words(command);
+    int number = 1;
+    for (const std::string& each : listings_of(app)) {
+        if (each == command) break;
+        number += command_in_words(each) == name ? 1 : 0;
+    }
+    return number == 1 ? name : fmt::format("{} ({})", name, number);
 }
 
 std::optional<std::int32_t> listing_of(const AppPlan& app,
@@ -53,15 +65,25 @@ std::optional<std::int32_t> listing_of(const AppPlan& app,
 
 checkers::app::ResultRule rule_of_result(const ResultPlan& result, const AppPlan& app) {
     using enum checkers::app::ResultRule::Comparison;
-    return {.of = result.command ? command_in_words(*result.command) : *result.topic,
+    return {.of = result.command ? name_of_listing(app, *result.command) : *result.topic,
             .compare = result.compare == ResultComparison::kRecords           ? kRecords
                        : result.compare == ResultComparison::kDistinctRecords ? kDistinctRecords
                                                                               : kLastValuePerKey,
             .listing = listing_of(app, result.command)};
 }
 
-std::string target_of(const DeliveryPlan& delivery) {
-    if (delivery.to_command) return command_in_words(*delivery.to_command);
+std::vector<checkers::app::AgreementRule> rules_of_agreements(const AppPlan& app) {
+    return sim::collect<checkers::app::AgreementRule>(
+        app.agreements, [&](const AgreementPlan& each) {
+            return checkers::app::AgreementRule{
+                {name_of_listing(app, each.command), listing_of(app, each.command)},
+                {each.topic ? *each.topic : name_of_listing(app, *each.other_command),
+                 listing_of(app, each.other_command)}};
+        });
+}
+
+std::string target_of(const AppPlan& app, const DeliveryPlan& delivery) {
+    if (delivery.to_command) return name_of_listing(app, *delivery.to_command);
     return delivery.group
                ? *delivery.group + " " + *delivery.from
                : fmt::format("{}", fmt::join(delivery.to, checkers::app::DeliveryRule::kOr));
@@ -92,7 +114,8 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     : plan_(plan.app),
       feed_(plan.producers),
       process_(process),
-      history_(process.simulation().trace()) {
+      history_(process.simulation().trace()),
+      tables_(plan_ ? &*plan_ : nullptr, rules_of_agreements(plan_.value_or(AppPlan()))) {
     for (const auto& each : setup.producers) simulated_producers_.insert(each.name);
     for (const auto& each : setup.consumers) {
         setup_.simulated_consumers.insert(each.name);
@@ -113,11 +136,11 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     }
     for (const DeliveryPlan& each : plan_->deliveries) {
         using enum checkers::app::DeliveryRule::Order;
-        results_.try_emplace(target_of(each));
+        results_.try_emplace(target_of(*plan_, each));
         setup_.deliveries.push_back(
-            {.from =
-                 each.from_command ? command_in_words(*each.from_command) : each.from.value_or(""),
-             .to = each.group ? "" : target_of(each),
+            {.from = each.from_command ? name_of_listing(*plan_, *each.from_command)
+                                       : each.from.value_or(""),
+             .to = each.group ? "" : target_of(*plan_, each),
              .group = each.group.value_or(""),
              .at_least_once = each.guarantee != DeliveryGuarantee::kAtMostOnce,
              .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce,
@@ -134,6 +157,7 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
 void AppEvidence::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside,
                         sim::Duration usual_within, std::optional<sim::Duration> calm_for) const {
     checkers::app::AppSetup setup = setup_;
+    setup.agreements = tables_.rules();
     setup.usual_within = usual_within;
     setup.calm_for = calm_for;
     for (const ProducerPlan& each : feed_) {
@@ -143,11 +167,11 @@ void AppEvidence::check(checkers::CheckerSet& checked, checkers::OutsideEvidence
 }
 
 std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
-    return results_.at(target_of(delivery)).size();
+    return results_.at(target_of(*plan_, delivery)).size();
 }
 
 bool AppEvidence::has_result(const DeliveryPlan& delivery, std::string_view line) const {
-    return results_.at(target_of(delivery)).find(printable_identity(line)) !=
+    return results_.at(target_of(*plan_, delivery)).find(printable_identity(line)) !=
            checkers::state::kNoNumber;
 }
 
@@ -194,16 +218,45 @@ void AppEvidence::note_result(const std::string& target, std::string_view result
     if (const auto found = results_.find(target); found != results_.end()) found->second.of(result);
 }
 
+// --- Kafka Connect.
+
+void AppEvidence::on_event(const sim::Event& event) {
+    router_.on_event(event);
+    if (!connect_.failure() || !event.as<sim::ProcessDied>()) return;
+    const auto name = process_.simulation().trace().name(event.emitter->process);
+    if (const ServicePlan* service = find_service(plan_, name))
+        connect_.on_worker_ended(kFirstService +
+                                 static_cast<int>(service - plan_->services.data()));
+}
+
+void AppEvidence::on_connect_batch(const ObservedBatch& batch,
+                                   const model::wire::RecordBatchView& view) {
+    const auto records = view.records();
+    for (const model::wire::Record& record : *records) {
+        if (batch.partition.topic == kConnectConfigs) {
+            connect_.on_config(record);
+        } else if (const auto* failure = connect_.on_status(record, batch.copy)) {
+            process_.simulation().emit(model::ConnectorFailed{failure->what, failure->reason},
+                                       {.changed = sim::Changed::kYes});
+        }
+    }
+}
+
 // --- Identities.
 
 void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
     const bool is_of_result = written_records_.contains(batch.partition.topic);
-    if ((!plan && !is_of_result) || batch.attempts > 1) return;
+    if (batch.attempts > 1) return;
+    if (plan_ && first_worker_of(*plan_) &&
+        (batch.partition.topic == kConnectConfigs || batch.partition.topic == kConnectStatus))
+        on_connect_batch(batch, view);
+    if (!plan && !is_of_result && !tables_.concerns(batch.partition.topic)) return;
     Outputs& outputs = unwritten_[batch.first_record];
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
         const model::wire::Record& record = (*records)[i];
+        tables_.on_sent(batch.partition.topic, record);
         if (is_of_result)
             outputs.records.push_back(
                 {printable_content(record.key), printable_content(record.value)});
@@ -225,13 +278,14 @@ void AppEvidence::on_written(const ObservedBatch& batch) {
         written_records_.at(batch.partition.topic).add(each);
     for (const DeliveryPlan& delivery : plan_->deliveries) {
         if (!sim::contains(delivery.to, batch.partition.topic)) continue;
-        const std::string target = target_of(delivery);
+        const std::string target = target_of(*plan_, delivery);
         for (const std::string& each : outputs.mapped().identities) note_result(target, each);
     }
 }
 
 void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
                                 const model::wire::Record& record) {
+    tables_.on_final_read(topic, send, record);
     const bool is_simulated = simulated_producers_.contains(send.substr(0, send.rfind('/')));
     if (written_records_.contains(topic) || (is_simulated && !setup_.results.empty())) {
         const std::string key = printable_content(record.key),
@@ -278,6 +332,7 @@ void AppEvidence::identify(std::string_view send, std::optional<std::string> ide
 void AppEvidence::on_command_ended(const CommandOutcome& outcome) {
     sim::Simulation& simulation = process_.simulation();
     const auto listing = static_cast<std::int32_t>(outcome.listing);
+    if (outcome.role == model::AppCommand::kListing) tables_.on_listed(outcome);
     for (const std::string_view each : outcome.lines()) {
         const std::string line = printable_line(listing, each);
         simulation.emit(model::AppListed{listing, line}, {.changed = sim::Changed::kNo});

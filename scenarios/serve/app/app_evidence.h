@@ -16,6 +16,8 @@
 #include "model/wire/record_batch_view.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
+#include "scenarios/serve/app/table_evidence.h"
+#include "scenarios/serve/connect/connect_status.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 #include "scenarios/serve/recorder/record_names.h"
 #include "sim/process.h"
@@ -48,7 +50,7 @@ public:
     /// Takes the result of run_references().
     void on_references(std::string_view json);
 
-    void on_event(const sim::Event& event) override { router_.on_event(event); }
+    void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event&) override { return true; }
 
     /// Returns the number of distinct results that the application has produced so far for
@@ -72,9 +74,11 @@ public:
     }
     /// Returns true if neither the table [app] nor the report says so far what is to be checked.
     bool declares_nothing() const {
-        return plan_ && plan_->deliveries.empty() && plan_->results.empty() && !plan_->check &&
+        return plan_ && !has_expected_outputs(*plan_) && !plan_->check &&
                history_.accepted().empty() && history_.processed().empty();
     }
+    const TableEvidence& tables() const { return tables_; }
+    const ConnectStatus& connect() const { return connect_; }
     checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
 
     /// Checks the delivery guarantees of the application. See AppSetup for the two times.
@@ -100,6 +104,7 @@ private:
         }
     };
 
+    void on_connect_batch(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
     std::string printable_line(std::int32_t listing, std::string_view line) const;
     /// Handles one line of the report. If the line is malformed, returns the expected format.
     std::optional<std::string_view> on_line(std::string_view line);
@@ -117,6 +122,8 @@ private:
     checkers::app::AppSetup setup_;
     std::set<std::string, std::less<>> simulated_producers_;
     checkers::app::AppHistory history_;
+    TableEvidence tables_;
+    ConnectStatus connect_;
     checkers::Router router_;
     std::vector<RunError> errors_;
     std::int64_t input_batches_ = 0;

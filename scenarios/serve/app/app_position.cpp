@@ -75,6 +75,7 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     const Plan& plan = clients.world().plan();
     AppPosition position;
     for (const monitor::TopicStatus& topic : status.topics) {
+        if (first_worker_of(*plan.app) && topic.name.starts_with(kConnectGroup)) continue;
         std::vector<const monitor::GroupStatus*> groups;
         for (const monitor::GroupStatus& group : status.groups) {
             if (is_read_by(group, topic.name) && names_of_members(plan, group.name).empty())
@@ -96,16 +97,20 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
         }
     }
     // An application that gets its input from the load may have nothing to fetch.
-    const bool needs_input = !plan.app->load || !plan.producers.empty() || !status.groups.empty() ||
-                             std::ranges::any_of(plan.app->deliveries, [](const auto& each) {
-                                 return each.from.has_value();
-                             });
+    const bool has_readers = std::ranges::any_of(
+        status.groups, [](const monitor::GroupStatus& each) { return each.name != kConnectGroup; });
+    const bool needs_input =
+        (!plan.app->load && plan.app->copies > 0) || !plan.producers.empty() || has_readers ||
+        std::ranges::any_of(plan.app->deliveries,
+                            [](const auto& each) { return each.from.has_value(); });
     if (!position.has_input && needs_input) position.has_fetched = false;
     return position;
 }
 
 std::string lack_of_app(const RealClients& clients) {
     constexpr std::size_t kMaxNamed = 3;
+    if (const auto* failure = clients.evidence().connect().failure())
+        return fmt::format("{} has failed: {}", failure->what, failure->reason);
     const Plan& plan = clients.world().plan();
     const ClusterObservation& cluster = clients.observation();
     AppPosition position = position_of_app(clients, cluster.status);

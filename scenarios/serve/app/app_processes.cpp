@@ -59,8 +59,11 @@ void AppProcesses::follow(std::uint8_t copy, const WantedState& wanted) {
     }
     if (!real.runs) return;
     real.is_last = wanted.is_last;
-    if (std::exchange(real.is_stopped, wanted.is_paused) != wanted.is_paused)
-        runner_.signal(copy, real.is_stopped ? SIGSTOP : SIGCONT);
+    // The process continues one call late. It then finds the bytes that have arrived during the
+    // pause, as on a real host, and does not take the pause for a timeout of their connection.
+    const bool is_stopped = std::exchange(real.was_paused, wanted.is_paused) || wanted.is_paused;
+    if (std::exchange(real.is_stopped, is_stopped) != is_stopped)
+        runner_.signal(copy, is_stopped ? SIGSTOP : SIGCONT);
     if (wanted.is_signalled && !real.signalled_at) {
         real.signalled_at = runner_.elapsed();
         runner_.signal(copy, SIGTERM);

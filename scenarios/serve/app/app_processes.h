@@ -78,6 +78,7 @@ private:
         bool has_run = false;
         bool runs = false;
         bool is_stopped = false;  // True while SIGSTOP has paused the process.
+        bool was_paused = false;  // WantedState::is_paused at the previous call of follow().
         bool is_last = false;
         bool is_skipped = false;  // True if it was told to stop while it was held.
         std::optional<sim::Duration> signalled_at = std::nullopt;  // See CommandRunner::elapsed().

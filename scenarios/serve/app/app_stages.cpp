@@ -50,7 +50,9 @@ AppStages::AppStages(const AppPlan& plan, CommandRunner& runner, Programs& progr
     if (services_.empty() && !plan.setup) begin_test();
 }
 
-std::vector<Input> AppStages::advance(const Application& app, AppWatch& watch, bool is_in_hurry) {
+std::vector<Input> AppStages::advance(const RealClients& clients, AppWatch& watch,
+                                      bool is_in_hurry) {
+    const Application& app = *clients.application();
     if (app.end() && stage_ < Stage::kLastCommands) {
         has_missed_load_ =
             stage_ == Stage::kTest && !has_load_ended_ && !tasks_.contains(kLoadTask);
@@ -77,8 +79,11 @@ std::vector<Input> AppStages::advance(const Application& app, AppWatch& watch, b
     if (stage_ == Stage::kSeededLines) {
         if (auto all = run_listings()) {
             watch.on_seeded(std::move(*all));
-            begin_test();
+            stage_ = Stage::kConnectors;
         }
+    }
+    if (stage_ == Stage::kConnectors) {
+        if (const auto input = start_connectors(clients.evidence().connect())) return {*input};
     }
     return stage_ == Stage::kTest ? run_test(watch) : std::vector<Input>();
 }
@@ -115,7 +120,8 @@ std::optional<Input> AppStages::watch_services(const Application& app) {
         if (!running && !app.end() && runner_.elapsed() - state.since > kTimeToDie &&
             plan.own_port() && programs_.is_listening(service.number))
             survivors_.insert(programs_.name_of(service.number));
-        state.is_paused = running && service.process->paused();
+        const bool is_shut_down = service.life.is_signalled && !service.is_finished;
+        state.is_paused = running && (service.process->paused() || is_shut_down);
         // A service may need another one, or the brokers, to become ready.
         if (state.is_paused || (running && app.has_active_fault())) state.since = runner_.elapsed();
         if (!running || state.is_ready || app.end() ||
@@ -182,9 +188,24 @@ std::optional<Input> AppStages::run_setup() {
     const auto ends_at_command = [](const DeliveryPlan& each) {
         return each.to_command.has_value();
     };
-    stage_ = Stage::kSeededLines;
-    if (!plan_.setup || std::ranges::none_of(plan_.deliveries, ends_at_command)) begin_test();
+    const bool has_seeded = plan_.setup && std::ranges::any_of(plan_.deliveries, ends_at_command);
+    stage_ = has_seeded ? Stage::kSeededLines : Stage::kConnectors;
     return std::nullopt;
+}
+
+std::optional<Input> AppStages::start_connectors(const ConnectStatus& status) {
+    if (Registration* registration = programs_.registration()) {
+        if (!connectors_since_) connectors_since_ = runner_.elapsed();
+        const auto run =
+            registration->advance(status, runner_.elapsed() - *connectors_since_, plan_.timeout);
+        if (!run) {
+            processes_.fail({static_cast<int>(ExitCode::kUnavailable), run.error()}, {});
+            return Application::input_of({model::AppEnd::kFailed, false});
+        }
+        if (!*run) return std::nullopt;
+    }
+    begin_test();
+    return Input{Input::Kind::kTestBegan};
 }
 
 void AppStages::begin_test() {

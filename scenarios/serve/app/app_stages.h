@@ -13,9 +13,9 @@
 namespace assize::scenarios::serve {
 
 /// Takes the real programs of a session through their stages. The services start one after the
-/// other, and the setup runs. The application and the load then run until the test ends. At last
-/// the listings and the check run, and the services stop. Whatever matters for the verdict becomes
-/// an input, so a replay does not need this class.
+/// other, the setup runs, and the connectors start. The application and the load then run until the
+/// test ends. At last the listings and the check run, and the services stop. Whatever matters for
+/// the verdict becomes an input, so a replay does not need this class.
 class AppStages {
 public:
     /// Holds the programs that have to wait.
@@ -25,7 +25,7 @@ public:
 
     /// Does whatever is due, and returns the inputs. Call this method often. If `is_in_hurry` is
     /// true, the last commands are left out.
-    std::vector<Input> advance(const Application& app, AppWatch& watch, bool is_in_hurry);
+    std::vector<Input> advance(const RealClients& clients, AppWatch& watch, bool is_in_hurry);
     /// Lets the relay refuse the connections to the services that are down.
     void close_ports(const Application& app);
     /// Returns true once the last commands have run, and all services have ended.
@@ -42,6 +42,7 @@ private:
         kServices,
         kSetup,
         kSeededLines,
+        kConnectors,
         kTest,
         kLastCommands,
         kOver
@@ -57,7 +58,7 @@ private:
         sim::Duration since = sim::Duration::zero();
         bool is_listening = false;
         bool is_ready = false;
-        bool is_paused = false;
+        bool is_paused = false;  // True also while a fault shuts it down.
     };
 
     /// Returns true if there is no command for readiness, or if it has just succeeded as `task`.
@@ -70,6 +71,7 @@ private:
     bool are_services_ready() const;
     void start_services();
     std::optional<Input> run_setup();
+    std::optional<Input> start_connectors(const ConnectStatus& status);
     void begin_test();
     std::vector<Input> run_test(AppWatch& watch);
     std::vector<Input> run_last_commands(const Application& app);
@@ -91,6 +93,7 @@ private:
     Listings listed_;                     // The listings that have ended in the current round.
     std::map<std::uint8_t, sim::Duration> next_probes_;  // By task.
     bool has_load_ended_ = !plan_.load;
+    std::optional<sim::Duration> connectors_since_;
     bool has_missed_load_ = false;
     std::optional<sim::Duration> ended_at_;  // The time at which the last copy had exited.
     bool has_listed_at_end_ = false;

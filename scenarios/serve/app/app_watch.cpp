@@ -21,6 +21,9 @@ constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
 /// It is twice the default of auto.commit.interval.ms, so that a first commit is not missed.
 constexpr sim::Duration kQuietBeforeFirstCommit = sim::Duration::seconds(10);
 
+/// A rebalance or a request of the user's programs may start a failed task again in this time.
+constexpr sim::Duration kTimeOfFailedTask = sim::Duration::seconds(15);
+
 /// The bounds of the time between two runs of the listings, which grows while nothing changes.
 constexpr sim::Duration kShortestBetweenListings = sim::Duration::milliseconds(500);
 constexpr sim::Duration kLongestBetweenListings = sim::Duration::seconds(30);
@@ -45,7 +48,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     const FaultDriver& faults = clients_.fault_driver();
     const auto& copies = clients_.application()->copies();
     const sim::Instant now = world.simulation().now();
-    const bool has_exited = std::ranges::all_of(copies, &AppCopy::is_finished);
+    const bool has_exited = !copies.empty() && std::ranges::all_of(copies, &AppCopy::is_finished);
     if (!tested_since_) may_recover_from_ = tested_since_.emplace(now);
     if (now < next_look_ && !has_exited) return std::nullopt;
     // An application may need its services before it can send its first request.
@@ -72,6 +75,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
         return is_copy_starting(each, *tested_since_, now - source_.patience());
     });
     const bool is_disturbed = !cluster.is_whole || faults.has_active_fault() || !are_services_ready;
+    if (has_lasting_failure(is_disturbed)) return Application::input_of({kNoProgress, false});
     const bool is_unsettled = is_disturbed || is_starting;
     if (is_disturbed || !has_all_input) changed_at_ = now;
     const bool is_rebalancing = std::ranges::any_of(status.groups, is_in_rebalance);
@@ -109,7 +113,20 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
                                              : kQuietWithoutCommits);
 }
 
+/// Kafka Connect does not start a failed task again, so a longer wait would change nothing.
+bool AppWatch::has_lasting_failure(bool is_disturbed) {
+    const sim::Instant now = clients_.world().simulation().now();
+    if (!clients_.evidence().connect().failure() || is_disturbed ||
+        clients_.fault_driver().has_timed_step())
+        without_failure_at_ = now;
+    return now - without_failure_at_ >= scaled(kTimeOfFailedTask);
+}
+
 std::optional<Input> AppWatch::end_by_state(const State& state, sim::Duration quiet) {
+    if (clients_.evidence().connect().failure() && !state.expects_more) {
+        if (clients_.fault_driver().has_active_fault()) return Input{Input::Kind::kHeal};
+        return std::nullopt;
+    }
     if (ends_when_caught_up(clients_.world().plan()) && state.seems_done && !state.expects_more) {
         if (clients_.fault_driver().has_active_fault()) return Input{Input::Kind::kHeal};
         if (is_quiet_for(quiet) && !state.is_awaited && has_waited_for_outputs(state))
@@ -129,6 +146,8 @@ std::optional<Input> AppWatch::end_after_watching(const State& state, model::App
             longest = std::max(longest, each.within.value_or(usual));
     }
     for (const ResultPlan& each : app.results)
+        longest = std::max(longest, each.within.value_or(usual));
+    for (const AgreementPlan& each : app.agreements)
         longest = std::max(longest, each.within.value_or(usual));
     sim::Duration calm = clients_.calm_for();
     // With work left, an output is lost only if that time has also passed since its commit.

@@ -45,6 +45,7 @@ private:
 
         bool operator==(const State&) const = default;
     };
+    bool has_lasting_failure(bool is_disturbed);
     /// `quiet` is the least time without output after which the application has caught up.
     std::optional<Input> end_by_state(const State& state, sim::Duration quiet);
     /// Returns the end of the test if the application has made no progress for its timeout.
@@ -78,6 +79,7 @@ private:
     /// The last time at which the cluster was healthy or a fault was active. The time limit for
     /// the recovery of the cluster counts from here.
     sim::Instant may_recover_from_ = clients_.began();
+    sim::Instant without_failure_at_ = clients_.began();  // See has_lasting_failure().
     std::int64_t outputs_ = 0;
     std::int64_t faults_begun_ = 0;
     /// The time of the application's last output. The time is cleared during a disturbance such as

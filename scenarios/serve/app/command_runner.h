@@ -20,6 +20,9 @@ struct CommandSetup {
     os::StandardOutput output;
 };
 
+/// The path at which a program sees ProgramSpec::own_folder in virtual time.
+inline constexpr const char* kServiceFolderInSandbox = "/srv/service";
+
 /// Describes a program to start: an instance of the application, a service or a task.
 struct ProgramSpec {
     std::string name;  // For example "app-1".

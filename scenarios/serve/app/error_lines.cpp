@@ -22,8 +22,15 @@ std::string as_plain_text(std::string line) {
 
 }  // namespace
 
+std::string shown_error_line(std::string_view line) {
+    constexpr std::size_t kMaxShown = 200;
+    const std::string hidden =
+        without_secrets(as_plain_text(std::string(line)), TextKind::kMessage);
+    return sim::replace_invalid_utf8(hidden.substr(0, kMaxShown), '?');
+}
+
 void ErrorLines::add(std::string_view output) {
-    constexpr std::size_t kMaxRead = 4096, kMaxShown = 200, kMaxLines = 100;
+    constexpr std::size_t kMaxRead = 4096, kMaxLines = 100;
     static const RE2 kAboutError("(?i)error|exception|fatal|panic|fail", RE2::Latin1);
     for (const char each : output) {
         if (each != '\n') {
@@ -32,10 +39,8 @@ void ErrorLines::add(std::string_view output) {
         }
         // A line that was cut could end within a secret, which would then not be recognised.
         if (found_.size() < kMaxLines && line_.size() < kMaxRead &&
-            RE2::PartialMatch(line_, kAboutError)) {
-            const std::string hidden = without_secrets(as_plain_text(line_), TextKind::kMessage);
-            found_.push_back(sim::replace_invalid_utf8(hidden.substr(0, kMaxShown), '?'));
-        }
+            RE2::PartialMatch(line_, kAboutError))
+            found_.push_back(shown_error_line(line_));
         line_.clear();
     }
 }

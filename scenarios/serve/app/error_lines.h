@@ -7,6 +7,9 @@
 
 namespace assize::scenarios::serve {
 
+/// Returns the start of a line that a program has written, without secrets or control characters.
+std::string shown_error_line(std::string_view line);
+
 /// Picks the lines about errors from the output of an application, which arrives in pieces.
 class ErrorLines {
 public:

@@ -79,7 +79,7 @@ std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients
     const AppPlan& app = *plan.app;
     if (listings.size() < listings_of(app).size()) return app.timeout;
     // Only the check knows which outputs it needs.
-    if (app.check && app.deliveries.empty() && app.results.empty()) return app.timeout;
+    if (app.check && !has_expected_outputs(app)) return app.timeout;
     if (std::ranges::any_of(listings, [](const auto& each) { return each.second.status != 0; }))
         return kTimeForFailedListing;
     std::optional<sim::Duration> longest;
@@ -100,6 +100,11 @@ std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients
             result.command ? listings.at(*result.command).lines() : std::vector<std::string_view>();
         if (clients.evidence().may_lack_result(i, lines))
             wait_for(result.within.value_or(app.timeout));
+    }
+    for (std::size_t i = 0; i < app.agreements.size(); ++i) {
+        const AgreementPlan& each = app.agreements[i];
+        if (!clients.evidence().tables().agree_so_far(i, listings))
+            wait_for(each.within.value_or(app.timeout));
     }
     return longest;
 }

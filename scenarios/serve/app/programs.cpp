@@ -66,6 +66,7 @@ sim::Result<void, LoadError> check_programs(const std::optional<AppPlan>& app) {
         if (each.kind == ServiceKind::kPostgres) TRY(find_postgres().map_error(unavailable));
         if (each.kind == ServiceKind::kMariaDb) TRY(find_mariadb().map_error(unavailable));
     }
+    if (first_worker_of(*app)) TRY(ConnectCluster::find(*app));
     return {};
 }
 
@@ -73,7 +74,8 @@ void warn_of_inherited_urls(const std::optional<AppPlan>& app) {
     std::vector<std::string> names = inherited_variables();
     std::erase_if(names, [&](const std::string& name) {
         const auto replaces_it = [&](const ServicePlan& each) {
-            return each.kind && (name == "DATABASE_URL" || name == variable_of(each, "URL"));
+            return (each.is_database() && name == "DATABASE_URL") ||
+                   (each.kind && name == variable_of(each, "URL"));
         };
         return !name.ends_with("_URL") || name == "ASSIZE_URL" ||
                (app && std::ranges::any_of(app->services, replaces_it));
@@ -89,11 +91,13 @@ bool has_fixed_port(const AppPlan& app) {
                                [](const ServicePlan& each) { return each.own_port().has_value(); });
 }
 
-sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const std::optional<AppPlan>& app,
+sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const Plan& plan,
                                                                  std::vector<std::string> command,
                                                                  os::PrivateFolder sockets) {
     std::unique_ptr<Programs> made(new Programs);
-    made->app_ = app.value_or(AppPlan());
+    made->app_ = plan.app.value_or(AppPlan());
+    made->brokers_ = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
+    if (first_worker_of(made->app_)) made->connect_ = TRY(ConnectCluster::find(made->app_));
     made->command_ = std::move(command);
     made->sockets_ = std::move(sockets);
     for (const ServicePlan& each : made->app_.services) TRY(made->add_service(each));
@@ -113,8 +117,25 @@ sim::Result<void, LoadError> Programs::add_service(const ServicePlan& plan) {
     Service& service =
         services_.emplace_back(Service{TRY(os::make_private_folder().map_error(unavailable))});
     if (!plan.has_port()) return {};
-    std::uint16_t usual_port = 0;
-    if (plan.kind) {
+    const std::uint16_t usual_port = TRY(choose_port(plan, service));
+    auto port = TRY(os::ListeningPort::open(local(kLoopback), sockets_ ? usual_port : 0)
+                        .map_error(unavailable));
+    if (plan.is_worker()) TRY(add_worker(plan, service, port.port()).map_error(unavailable));
+    publish(plan, service, port.port());
+    relay_.add(static_cast<std::uint8_t>(services_.size() - 1),
+               {std::move(port), service.address, service.port,
+                service.database ? service.database->protocol() : ServiceProtocol::kUnknown});
+    return {};
+}
+
+/// Sets the place at which the service listens. Returns the port of its relay in virtual time.
+sim::Result<std::uint16_t, LoadError> Programs::choose_port(const ServicePlan& plan,
+                                                            Service& service) {
+    const auto first_free = [this](std::uint16_t port) {
+        while (sockets_ && os::is_listened_on(local(kLoopback), port)) ++port;
+        return port;
+    };
+    if (plan.is_database()) {
         const auto clock = sockets_ ? Database::Time::kVirtual : Database::Time::kReal;
         if (plan.kind == ServiceKind::kPostgres) {
             service.database = std::make_unique<Postgres>(plan, service.folder, clock);
@@ -123,25 +144,31 @@ sim::Result<void, LoadError> Programs::add_service(const ServicePlan& plan) {
         }
         TRY(service.database->create().map_error(unavailable));
         service.address = service.database->address();
-        service.port = usual_port = service.database->usual_port();
-        while (sockets_ && os::is_listened_on(local(kLoopback), usual_port)) ++usual_port;
-    } else {
-        service.address = sockets_ ? local(supervisor::kMovedAddress) : kLoopback;
-        service.port = usual_port = static_cast<std::uint16_t>(*plan.own_port());
-        // Otherwise the application and the faults would use a server that Assize has not started.
-        if (os::is_listened_on(local(kLoopback), service.port)) {
-            return sim::Failure(unavailable(
-                fmt::format("another program listens on port {}, which is the port of the service "
-                            "{}; stop that program, or choose another port",
-                            service.port, plan.name)));
-        }
+        service.port = service.database->usual_port();
+        return first_free(service.port);
     }
-    auto port = TRY(os::ListeningPort::open(local(kLoopback), sockets_ ? usual_port : 0)
-                        .map_error(unavailable));
-    publish(plan, service, port.port());
-    relay_.add(static_cast<std::uint8_t>(services_.size() - 1),
-               {std::move(port), service.address, service.port,
-                plan.kind ? service.database->protocol() : ServiceProtocol::kUnknown});
+    service.address = sockets_ ? local(supervisor::kMovedAddress) : kLoopback;
+    if (plan.is_worker()) {
+        if (sockets_) return service.port = first_free(kUsualConnectPort);
+        return service.port =
+                   TRY(os::ListeningPort::open(kLoopback, 0).map_error(unavailable)).port();
+    }
+    service.port = static_cast<std::uint16_t>(*plan.own_port());
+    // Otherwise the application and the faults would use a server that Assize has not started.
+    if (!os::is_listened_on(local(kLoopback), service.port)) return service.port;
+    return sim::Failure(
+        unavailable(fmt::format("another program listens on port {}, which is the port of the "
+                                "service {}; stop that program, or choose another port",
+                                service.port, plan.name)));
+}
+
+sim::Result<void, std::string> Programs::add_worker(const ServicePlan& plan, Service& service,
+                                                    std::uint16_t offered_port) {
+    const std::filesystem::path seen = sockets_ ? kServiceFolderInSandbox : *service.folder;
+    service.worker = TRY(connect_->prepare_worker(
+        plan, {*service.folder, seen, service.port, offered_port, brokers_}));
+    if (!registration_)
+        registration_.emplace(connect_->connectors(), service.address, service.port);
     return {};
 }
 
@@ -150,6 +177,8 @@ void Programs::publish(const ServicePlan& plan, const Service& service, std::uin
     auto& variables = shared_.environment;
     variables[variable_of(plan, "HOST")] = kLoopback;
     variables[variable_of(plan, "PORT")] = std::to_string(port);
+    if (plan.is_worker())
+        variables[variable_of(plan, "URL")] = fmt::format("http://{}:{}", kLoopback, port);
     if (!service.database) return;
     const std::string url = service.database->url(fmt::format("{}:{}", kLoopback, port));
     variables[variable_of(plan, "URL")] = url;
@@ -212,7 +241,8 @@ ProgramSpec Programs::prepare_start(std::uint8_t program) {
     spec.own_folder = *service.folder;
     if (service.database) {
         service.database->prepare_start(spec);
-    } else if (plan.own_port()) {
+    } else if (plan.has_port()) {
+        if (plan.is_worker()) spec.words = service.worker;
         // The service may use the variable to choose its port, so it must not get the relay's.
         spec.environment[variable_of(plan, "PORT")] = std::to_string(service.port);
         spec.moved_port = service.port;

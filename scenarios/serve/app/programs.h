@@ -12,6 +12,8 @@
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/serve/app/command_runner.h"
 #include "scenarios/serve/app/database.h"
+#include "scenarios/serve/connect/connect_cluster.h"
+#include "scenarios/serve/connect/registration.h"
 #include "scenarios/serve/sockets/service_relay.h"
 #include "sim/native/os/private_folder.h"
 
@@ -35,7 +37,7 @@ class Programs {
 public:
     /// `sockets` is the result of prepare_virtual_time(), or null in real time.
     /// Fails: A folder or a port cannot be made, or another program uses the port of a service.
-    static sim::Result<std::unique_ptr<Programs>, LoadError> make(const std::optional<AppPlan>& app,
+    static sim::Result<std::unique_ptr<Programs>, LoadError> make(const Plan& plan,
                                                                   std::vector<std::string> command,
                                                                   os::PrivateFolder sockets);
 
@@ -45,8 +47,10 @@ public:
     std::filesystem::path log_of(std::uint8_t program) const;
     /// Returns a name such as "app-1", "service-db" or "setup".
     std::string name_of(std::uint8_t program) const;
-    /// Returns the first word of the user's command.
-    std::string program() const { return program_of(command_); }
+    /// Returns the first word of the user's command, or "the application" if there is none.
+    std::string program() const {
+        return command_.empty() ? "the application" : program_of(command_);
+    }
 
     /// Removes what an earlier start of a copy or a service has left in the way of the next one.
     ProgramSpec prepare_start(std::uint8_t program);
@@ -59,24 +63,33 @@ public:
     /// Returns true if the application listens on the port of AppPlan::ready, or has no such port.
     bool is_app_listening() const;
     std::optional<sim::Duration> stop_within(std::uint8_t program) const;
+    /// Returns null if the session has no worker of Kafka Connect.
+    Registration* registration() { return registration_ ? &*registration_ : nullptr; }
     ServiceRelay& relay() { return relay_; }
 
 private:
     struct Service {
         os::PrivateFolder folder;
         std::unique_ptr<Database> database = nullptr;
-        std::string address = {};  // See os::is_listened_on().
+        std::vector<std::string> worker = {};  // The command of a worker of Kafka Connect.
+        std::string address = {};              // See os::is_listened_on().
         std::uint16_t port = 0;
     };
 
     Programs() = default;
     sim::Result<void, LoadError> add_service(const ServicePlan& plan);
+    sim::Result<std::uint16_t, LoadError> choose_port(const ServicePlan& plan, Service& service);
+    sim::Result<void, std::string> add_worker(const ServicePlan& plan, Service& service,
+                                              std::uint16_t offered_port);
     void publish(const ServicePlan& plan, const Service& service, std::uint16_t port);
     void publish_postgres(const Database& database, std::uint16_t port);
     ProgramSpec in_shell(std::uint8_t program, const std::string& command) const;
     std::string local(const char* address) const;
 
     AppPlan app_;
+    std::int64_t brokers_ = 0;
+    std::optional<ConnectCluster> connect_;
+    std::optional<Registration> registration_;
     std::vector<std::string> command_;
     os::PrivateFolder sockets_;
     std::filesystem::path logs_;

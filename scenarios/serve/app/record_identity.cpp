@@ -29,11 +29,11 @@ std::optional<std::string> json_field_in(std::string_view text, std::string_view
         return std::nullopt;
     if (type == json_type::number || type == json_type::boolean) {
         const std::string_view token = field.raw_json_token();
-        return printable_identity(token.substr(0, token.find_first_of(" \t\r\n")));
+        return std::string(token.substr(0, token.find_first_of(" \t\r\n")));
     }
     std::string_view string;
     if (field.get_string().get(string)) return std::nullopt;
-    return printable_identity(string);
+    return std::string(string);
 }
 
 }  // namespace
@@ -54,8 +54,7 @@ std::string printable_identity(std::string_view bytes) {
                        sim::hash_with_seed(bytes, 0));
 }
 
-std::optional<std::string> identity_in(const model::wire::Record& record,
-                                       const IdentityPlan& plan) {
+std::optional<std::string> part_of(const model::wire::Record& record, const IdentityPlan& plan) {
     using enum IdentityPlan::Part;
     std::optional<model::wire::Bytes> part = plan.part == kKey ? record.key : record.value;
     if (plan.part == kHeader) {
@@ -66,7 +65,7 @@ std::optional<std::string> identity_in(const model::wire::Record& record,
     }
     if (!part) return std::nullopt;
     if (plan.part == kJson) return json_field_in(part->text(), plan.name);
-    return printable_identity(part->text());
+    return std::string(part->text());
 }
 
 bool is_deletion(const model::wire::Record& record) {

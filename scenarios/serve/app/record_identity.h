@@ -14,11 +14,15 @@ namespace assize::scenarios::serve {
 /// records still get different texts.
 std::string printable_identity(std::string_view bytes);
 
-/// Returns the printable identity of a record, taken from the part that `plan` names. Returns
-/// std::nullopt if that part is missing or null. If several headers have the name, the last header
+/// Returns the part of a record that `plan` names, or std::nullopt if that part is missing or null.
+/// If several headers have the name, the last header
 /// is used. A JSON field must be a string, a number or a boolean. It is compared as text, so "41"
 /// equals 41 but not 41.0.
-std::optional<std::string> identity_in(const model::wire::Record& record, const IdentityPlan& plan);
+std::optional<std::string> part_of(const model::wire::Record& record, const IdentityPlan& plan);
+inline std::optional<std::string> identity_in(const model::wire::Record& record,
+                                              const IdentityPlan& plan) {
+    return part_of(record, plan).transform(printable_identity);
+}
 
 /// Returns true for a tombstone, and for a delete event of Debezium in JSON. Such an event has a
 /// null in "after", or it is unwrapped and has "__deleted". It may be inside the "payload" of a

@@ -53,7 +53,7 @@ std::vector<std::string> environment_of_program(const ProgramSpec& spec) {
         // The C library then sends its DNS queries with a call that the supervisor reads.
         {"RES_OPTIONS", "single-request"}};
     all.insert(spec.environment.begin(), spec.environment.end());
-    if (!spec.own_folder.empty()) all["ASSIZE_SERVICE_DIR"] = own + "/service";
+    if (!spec.own_folder.empty()) all["ASSIZE_SERVICE_DIR"] = kServiceFolderInSandbox;
     for (char** each = environ; *each; ++each) {
         const std::string entry = *each;
         const std::size_t equals = entry.find('=');

@@ -135,6 +135,9 @@ void Gateway::apply(const Input& input) {
         case Input::Kind::kReport:
         case Input::Kind::kHeal: return obey_(input);
         case Input::Kind::kOnlyWatching: return;
+        case Input::Kind::kTestBegan:
+            counts_services_ = world_.plan().app && world_.plan().app->copies == 0;
+            return;
         case Input::Kind::kEnd:
             for (auto& [socket, link] : links_) close(link, Output::Kind::kClose);
             recorder_.finish();
@@ -206,7 +209,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
     if (request->exchange.has_response) link.unanswered.push_back(request);
     link.backlog = {link.backlog.requests + 1, link.backlog.bytes + frame.size()};
     link.changed.notify_all();
-    requests_ += link.counts ? 1 : 0;
+    requests_ += link.counts || (counts_services_ && is_service(link.copy)) ? 1 : 0;
 }
 
 void Gateway::drop(SocketId socket, DropReason reason) {

@@ -79,7 +79,7 @@ public:
     std::size_t backlog_bytes() const;
     /// These methods return the number of requests and of dropped connections so far. The requests
     /// of the services and of the scenario's setup do not count, because they precede the
-    /// application.
+    /// application. Without copies, the requests of the services count during the test.
     std::int64_t requests() const { return requests_; }
     std::int64_t dropped() const { return dropped_; }
     const checkers::app::RejectedRequests& rejected() const { return rejected_; }
@@ -143,6 +143,7 @@ private:
     checkers::app::RejectedRequests rejected_;
     std::int64_t requests_ = 0;
     std::int64_t dropped_ = 0;
+    bool counts_services_ = false;  // True during the test of an application without copies.
     bool ended_ = false;
 };
 

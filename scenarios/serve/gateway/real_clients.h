@@ -55,6 +55,9 @@ public:
                     std::vector<model::wire::Record>& records) const override;
     std::string_view state_topic_of(std::string_view name) const override;
     const TopicPlan* topic_as_created(const std::string& name) const override;
+    std::vector<std::shared_ptr<const StatusRule>>& status_rules() const override {
+        return gateway_->services().status_rules();
+    }
     void check_requests(checkers::OutsideEvidence& outside) const override;
     void check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const override;
     void report(RunResult& result) const override;

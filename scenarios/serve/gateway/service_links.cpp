@@ -6,7 +6,6 @@
 
 #include "model/events/app_process.h"
 #include "scenarios/run/target/external_clients.h"
-#include "scenarios/run/target/service_frames.h"
 #include "sim/network/network.h"
 #include "sim/numbers.h"
 #include "sim/scope_exit.h"
@@ -31,8 +30,8 @@ void ServiceLinks::apply(const Input& input, sim::Process* client) {
     } else {
         const std::string_view label = input.frame.text().substr(0, kServiceFrameBytesMax / 2);
         const std::size_t line_feed = label.find('\n');
-        end.unsent.push_back(
-            {std::string(label.substr(0, line_feed)), std::string(label.substr(line_feed + 1))});
+        end.unsent.push_back({std::string(label.substr(0, line_feed)),
+                              std::string(label.substr(line_feed + 1)), input.copy == kIsHttp});
     }
     end.changed.notify_all();
 }
@@ -120,22 +119,43 @@ void ServiceLinks::carry(sim::Fiber& fiber, Link& link, LinkEnd end, sim::Connec
 
 void ServiceLinks::send_all(sim::Fiber& fiber, Link& link, LinkEnd end,
                             sim::Connection& connection) {
-    const bool is_request = end == LinkEnd::kClient;
     for (End& own = link.at(end);; own.unsent.pop_front()) {
         own.changed.wait_until(fiber, sim::Deadline::never(),
                                [&] { return own.has_closed || !own.unsent.empty(); });
         if (own.unsent.empty()) return connection.shutdown_send();
         const Part& part = own.unsent.front();
-        if (!part.command.empty() && link.at(LinkEnd::kClient).is_running) {
-            if (is_request) link.awaited = part.text;
-            const auto side =
-                is_request ? model::MessageSide::kRequest : model::MessageSide::kResponse;
-            fiber.incarnation().emit(
-                model::ServiceMessage{link.client, link.service, side, part.command, part.text},
-                {.changed = sim::Changed::kNo});
-            fiber.sleep(sim::Duration::nanoseconds(1));  // A fault may start at this event.
-        }
-        if (!connection.send(fiber, service_frame(part.command))) return;
+        if (!part.command.empty() && link.at(LinkEnd::kClient).is_running && !link.is_answered)
+            announce(fiber, link, end, part);
+        if (!link.is_answered && !connection.send(fiber, service_frame(part.command))) return;
+    }
+}
+
+/// Emits the event of a message, and lets the faults answer in the place of the service.
+void ServiceLinks::announce(sim::Fiber& fiber, Link& link, LinkEnd end, const Part& part) {
+    const bool is_request = end == LinkEnd::kClient;
+    const auto side = is_request ? model::MessageSide::kRequest : model::MessageSide::kResponse;
+    if (is_request) link.awaited = part.text;
+    if (part.is_http && http_services_.insert(link.service).second)
+        fiber.incarnation().emit(model::HttpServiceFound{link.service},
+                                 {.changed = sim::Changed::kNo});
+    fiber.incarnation().emit(
+        model::ServiceMessage{link.client, link.service, side, part.command, part.text},
+        {.changed = sim::Changed::kNo});
+    fiber.sleep(sim::Duration::nanoseconds(1));  // A fault may start at this event.
+    if (!part.is_http) return;
+    const HttpMessage message{world_.host_id(is_request ? link.client : link.service),
+                              world_.host_id(is_request ? link.service : link.client), side,
+                              part.command};
+    for (const auto& rule : status_rules_) {
+        const std::optional<std::int32_t> status = (*rule)(message);
+        if (!status) continue;
+        fiber.incarnation().emit(
+            model::StatusInvented{link.client, link.service, part.text, *status, !is_request},
+            {.changed = sim::Changed::kYes});
+        link.is_answered = true;
+        link.awaited.clear();
+        outputs_.push_back({ServiceOutput::Kind::kAnswer, link.socket, LinkEnd::kClient, *status});
+        return;
     }
 }
 

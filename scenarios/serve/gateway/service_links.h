@@ -4,11 +4,13 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "scenarios/run/target/service_frames.h"
 #include "scenarios/run/target/world.h"
 #include "scenarios/serve/gateway/session_inputs.h"
 #include "sim/network/connection.h"
@@ -23,10 +25,12 @@ struct ServiceOutput {
         kDeliver,    // Write the next bytes that the other end has sent.
         kHalfClose,  // The other end will send nothing more.
         kClose,
+        kAnswer,  // Write a response with `status`, and discard all further bytes of both ends.
     };
     Kind kind;
     SocketId socket;
     LinkEnd end;
+    std::int32_t status = 0;
 };
 
 /// Carries the connections between the application and its services through the simulated network,
@@ -44,6 +48,9 @@ public:
     void listen(sim::Fiber& fiber);
     std::vector<ServiceOutput> take_outputs() { return std::exchange(outputs_, {}); }
 
+    /// See ExternalClients::status_rules().
+    std::vector<std::shared_ptr<const StatusRule>>& status_rules() { return status_rules_; }
+
     /// Returns true if the program has a connection whose last bytes have not been sent.
     bool is_sending(std::uint8_t program) const;
     /// Returns true if a program has connected to the process of a service.
@@ -54,6 +61,7 @@ private:
     struct Part {
         std::string command;
         std::string text;
+        bool is_http;
     };
     struct End {
         std::deque<Part> unsent = {};
@@ -67,7 +75,8 @@ private:
         std::string client;
         std::string service;
         std::array<End, 2> ends;
-        std::string awaited;  // The text of the request whose response has not arrived.
+        std::string awaited;       // The text of the request whose response has not arrived.
+        bool is_answered = false;  // True once a fault has answered for the service.
 
         End& at(LinkEnd end) { return ends[static_cast<std::size_t>(end)]; }
     };
@@ -77,11 +86,14 @@ private:
     void accept(sim::Fiber& fiber, sim::Connection& connection);
     void carry(sim::Fiber& fiber, Link& link, LinkEnd end, sim::Connection& connection);
     void send_all(sim::Fiber& fiber, Link& link, LinkEnd end, sim::Connection& connection);
+    void announce(sim::Fiber& fiber, Link& link, LinkEnd end, const Part& part);
     void close(SocketId socket, LinkEnd end);
 
     const World& world_;
     std::map<SocketId, Link> links_;  // A link is removed when neither of its ends is running.
     std::set<std::string> used_;
+    std::set<std::string> http_services_;
+    std::vector<std::shared_ptr<const StatusRule>> status_rules_;
     std::vector<ServiceOutput> outputs_;
 };
 

@@ -144,8 +144,7 @@ std::optional<Input> SessionReader::next() {
                 .frame = reader.bytes(kEntryFormat),
                 .at = sim::Instant::at(sim::Duration::nanoseconds(reader.int64()))};
     if (reader.remaining() > 0) input.copy = static_cast<std::uint8_t>(reader.int8());
-    if (!reader.ok() || input.kind > Input::Kind::kOnlyWatching || is_whole_ ||
-        input.at < last_at_) {
+    if (!reader.ok() || input.kind > Input::Kind::kTestBegan || is_whole_ || input.at < last_at_) {
         return damaged();
     }
     if ((kind & kIsCompressed) != 0) {

@@ -42,6 +42,9 @@ constexpr bool is_service(std::uint8_t program) {
 /// An end of a connection to a service.
 enum class LinkEnd : std::uint8_t { kClient, kService };
 
+/// The mark of an HTTP/1 request and of its response. See Input::Kind::kServiceMessage.
+inline constexpr std::uint8_t kIsHttp = 1;
+
 /// An action of a real client, or a command of the user. Inputs are the only way in which the
 /// outside world affects the simulation.
 struct Input {
@@ -73,13 +76,15 @@ struct Input {
         kReport,
         kServiceOpen,  // A program connected to a service. `detail` is the index of the service.
         /// The LinkEnd in `detail` sent bytes. If they start a message, `frame` has its command, a
-        /// line feed and its text (see model::ServiceMessage).
+        /// line feed and its text (see model::ServiceMessage). The field `copy` is reused for
+        /// kIsHttp.
         kServiceMessage,
         kServiceClose,  // The LinkEnd in `detail` closed the connection.
         kCommandEnded,  // See CommandOutcome.
         kReferences,    // `frame` contains the results of the runs without faults, as JSON.
         kStopServices,
         kOnlyWatching,  // The application seems finished. The session now waits for late outputs.
+        kTestBegan,     // The services, the setup and the connectors are ready for the test.
     };
     Kind kind;
     SocketId socket = 0;

@@ -198,7 +198,7 @@ ServiceCommand MySqlFrames::on_request(std::string_view bytes) {
 }
 
 void MySqlFrames::on_command(std::string_view body, ServiceCommand& last) {
-    constexpr char kQuery = 0x03, kPrepare = 0x16, kExecute = 0x17, kClose = 0x19;
+    constexpr char kQuery = 0x03, kPing = 0x0e, kPrepare = 0x16, kExecute = 0x17, kClose = 0x19;
     constexpr auto kExecuteMany = static_cast<char>(0xfa);
     constexpr std::uint32_t kLatestStatement = 0xffff'ffff;
     const char type = body.front();
@@ -208,6 +208,7 @@ void MySqlFrames::on_command(std::string_view body, ServiceCommand& last) {
     awaits_id_ = awaits_id_ || type == kPrepare;
     if (type == kExecute || type == kExecuteMany)
         last = id == kLatestStatement ? prepared_ : sim::value_or_empty(statements_, id);
+    if (type == kPing) last = {"PING", "ping"};
     if (type == kClose) statements_.erase(id);
 }
 

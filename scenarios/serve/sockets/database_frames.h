@@ -13,6 +13,7 @@ namespace assize::scenarios::serve {
 struct ServiceCommand {
     std::string command = {};  // It is empty for bytes that start no message.
     std::string text = {};
+    bool is_http = false;
 
     bool operator==(const ServiceCommand&) const = default;
 };

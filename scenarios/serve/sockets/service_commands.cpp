@@ -13,7 +13,9 @@ ServiceCommand command_of_unknown_protocol(std::string_view bytes) {
         return each == '\r' || each == '\n' || (each >= ' ' && each <= '~');
     });
     const std::string word = first_word_in({bytes.begin(), end_of_text});
-    return word.empty() ? ServiceCommand{"REQUEST", "REQUEST"} : ServiceCommand{word, word};
+    if (word.empty()) return {"REQUEST", "REQUEST"};
+    const std::string_view line = bytes.substr(0, bytes.find("\r\n"));
+    return {word, word, line.ends_with(" HTTP/1.1") || line.ends_with(" HTTP/1.0")};
 }
 
 }  // namespace

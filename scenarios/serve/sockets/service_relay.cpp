@@ -1,5 +1,6 @@
 #include "scenarios/serve/sockets/service_relay.h"
 
+#include <fmt/format.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -96,13 +97,17 @@ void ServiceRelay::receive(SocketId socket, Link& link, LinkEnd from, std::vecto
         return other.flush();
     }
     if (own.has_closed) return inputs.push_back({Input::Kind::kServiceClose, socket, side});
+    if (link.is_answered) return;
     other.held.emplace_back(bytes);
     other.held_bytes += bytes.size();
     const ServiceCommand named = from == LinkEnd::kClient ? link.commands.on_request(bytes)
                                                           : link.commands.on_response(bytes);
     const std::string label = named.command + "\n" + named.text;
-    inputs.push_back({Input::Kind::kServiceMessage, socket, side,
-                      model::wire::Bytes::copy_of(std::as_bytes(std::span(label)))});
+    inputs.push_back({.kind = Input::Kind::kServiceMessage,
+                      .socket = socket,
+                      .detail = side,
+                      .frame = model::wire::Bytes::copy_of(std::as_bytes(std::span(label))),
+                      .copy = named.is_http ? kIsHttp : std::uint8_t{0}});
 }
 
 void ServiceRelay::deliver(const std::vector<ServiceOutput>& outputs) {
@@ -115,6 +120,7 @@ void ServiceRelay::deliver(const std::vector<ServiceOutput>& outputs) {
             end.socket = os::begin_connecting(link->port->address, link->port->port);
         if (output.kind == kHalfClose) end.then = End::Then::kHalfClose;
         if (output.kind == kClose) end.then = End::Then::kClose;
+        if (output.kind == kAnswer) answer(*link, output.status);
         if (output.kind == kDeliver && !end.held.empty()) {
             end.unwritten += end.held.front();
             end.held_bytes -= end.held.front().size();
@@ -123,6 +129,19 @@ void ServiceRelay::deliver(const std::vector<ServiceOutput>& outputs) {
         end.flush();
     }
     if (!outputs.empty()) remove_finished();
+}
+
+/// The response ends the connection, so the relay need not know where a body ends.
+void ServiceRelay::answer(Link& link, std::int32_t status) {
+    link.is_answered = true;
+    for (End& each : link.ends) {
+        each.held.clear();
+        each.held_bytes = 0;
+    }
+    End& client = link.ends.front();
+    client.unwritten += fmt::format(
+        "HTTP/1.1 {} Injected Fault\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", status);
+    client.then = End::Then::kHalfClose;
 }
 
 void ServiceRelay::End::flush() {

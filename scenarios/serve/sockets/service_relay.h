@@ -60,11 +60,13 @@ private:
         ServiceCommands commands;
         bool is_direct;
         std::array<End, 2> ends = {};  // Indexed by LinkEnd.
+        bool is_answered = false;      // See ServiceOutput::Kind::kAnswer.
     };
 
     void accept(std::uint8_t service, const std::function<std::uint8_t(int)>& copy_at,
                 std::vector<Input>& inputs);
     void receive(SocketId socket, Link& link, LinkEnd from, std::vector<Input>& inputs);
+    static void answer(Link& link, std::int32_t status);
     void remove_finished();
 
     std::map<std::uint8_t, Port> ports_;  // By the index of the service.

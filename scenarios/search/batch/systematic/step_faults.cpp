@@ -146,13 +146,25 @@ private:
             late.by = rules_.silence;
             add("late message", {late, start_for_message(), lasts}, of_server_);
         }
-        if (!is_for_app_ || has_service_) return;
         message.fate = kError;
+        if (rules_.http_services.contains(step_.server)) add_statuses(message);
+        if (!is_for_app_ || has_service_) return;
         for (const StepError& error : rules_.errors(kind_)) {
             message.error = error.name;
             add(std::string(error.kind), {message, start_for_message(), lasts}, of_server_)
                 .is_only_for_middle = true;
         }
+    }
+
+    /// A series of errors shows what the client does after its last retry.
+    void add_statuses(fault::Message message) {
+        constexpr std::int32_t kServiceUnavailable = 503;
+        message.status = kServiceUnavailable;
+        add("HTTP error", {message, start_for_message(), rules_.silence * 2}, of_server_);
+        if (!is_request_) return;
+        message.count.reset();
+        add("series of HTTP errors", {message, start_for_message(), rules_.silence}, of_server_)
+            .is_only_for_middle = true;
     }
 
     /// Another copy overtakes this one, which then completes its work out of order.

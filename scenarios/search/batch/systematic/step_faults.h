@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +39,7 @@ struct StepFaultRules {
     std::function<std::vector<StepError>(const StepClass&)> errors = {};
     bool has_late_requests = true;
     bool has_rival_copies = false;
+    std::set<std::string> http_services = {};  // The names of their processes.
 
     bool is_for_application() const { return errors != nullptr; }
     sim::Duration longest() const;

@@ -254,8 +254,9 @@ std::optional<NoHunt> ApplicationHunt::learn() {
 }
 
 void ApplicationHunt::make_cases(const ProgramRun& first, const checkers::ClientsSummary& seen) {
-    const StepFaultRules rules =
+    StepFaultRules rules =
         application_fault_rules(*first_plan_.app, seen, stated_timeout(first.run));
+    rules.http_services = http_services_in(first.run);
     const std::int64_t most =
         std::max<std::int64_t>(budget_seconds_ * speed_ / kBudgetsForFault, 1);
     if (const std::int64_t wanted = rules.longest() / sim::Duration::seconds(1); wanted > most) {

@@ -78,21 +78,24 @@ private:
     StepList list_;
 };
 
-/// Returns the time from which a session only waited for late outputs. An application may poll its
-/// database all that time, which would outnumber the steps of its work.
-sim::Instant end_of_work(const std::filesystem::path& run) {
+/// Returns the time of the session's first input of this kind.
+std::optional<sim::Instant> time_of_input(const std::filesystem::path& run,
+                                          serve::Input::Kind kind) {
     std::ifstream file(run / kSessionFile, std::ios::binary);
     serve::SessionReader session(file);
     while (const auto input = session.next()) {
-        if (input->kind == serve::Input::Kind::kOnlyWatching) return input->at;
+        if (input->kind == kind) return input->at;
     }
-    return sim::Instant::never();
+    return std::nullopt;
 }
 
 /// Calls `visit` for each event until the application has done its work, or is being stopped.
 void visit_events_of_test(const std::filesystem::path& run,
                           const std::function<void(const reports::EventLog&, std::size_t)>& visit) {
-    const sim::Instant end = end_of_work(run);
+    // An application may poll its database while the session only waits for late outputs, which
+    // would outnumber the steps of its work.
+    const sim::Instant end =
+        time_of_input(run, serve::Input::Kind::kOnlyWatching).value_or(sim::Instant::never());
     // Read one frame at a time, because the trace of a busy application does not fit in memory.
     auto trace = reports::TraceFrames::open(run / kTraceFile);
     for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
@@ -128,12 +131,23 @@ std::optional<sim::Duration> stated_timeout(const std::filesystem::path& run) {
 std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
                                           std::optional<std::int64_t> after_fault) {
     SessionSteps steps;
+    const auto began = time_of_input(run, serve::Input::Kind::kTestBegan);
     visit_events_of_test(run, [&](const reports::EventLog& log, std::size_t i) {
         if (log.is<model::FaultBegan>(i) && log.number(i, &model::FaultBegan::fault) == after_fault)
             after_fault.reset();
-        if (log.is<model::AppMessage, model::ServiceMessage>(i)) steps.add(log, i, !after_fault);
+        if (log.is<model::AppMessage, model::ServiceMessage>(i))
+            steps.add(log, i, !after_fault && log[i].at >= began);
     });
     return steps.samples();
+}
+
+std::set<std::string> http_services_in(const std::filesystem::path& run) {
+    std::set<std::string> all;
+    visit_events_of_test(run, [&](const reports::EventLog& log, std::size_t i) {
+        if (log.is<model::HttpServiceFound>(i))
+            all.emplace(log.text(i, &model::HttpServiceFound::service).value_or(""));
+    });
+    return all;
 }
 
 std::set<std::pair<std::string, std::string>> connections_in(const std::filesystem::path& run) {

@@ -28,4 +28,7 @@ std::vector<StepSamples> steps_of_session(const std::filesystem::path& run,
 /// received it. For a request to Kafka, the second name is empty.
 std::set<std::pair<std::string, std::string>> connections_in(const std::filesystem::path& run);
 
+/// Returns the processes of the services that got HTTP requests.
+std::set<std::string> http_services_in(const std::filesystem::path& run);
+
 }  // namespace assize::scenarios

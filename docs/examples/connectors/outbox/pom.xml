@@ -1,0 +1,21 @@
+<!-- `mvn` copies the connector and its libraries to the folder plugins. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>plugins</artifactId>
+  <version>1</version>
+  <properties>
+    <outputDirectory>plugins</outputDirectory>
+    <includeScope>runtime</includeScope>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>io.debezium</groupId>
+      <artifactId>debezium-connector-postgres</artifactId>
+      <version>3.7.1.Final</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies</defaultGoal>
+  </build>
+</project>

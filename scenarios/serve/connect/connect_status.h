@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "model/wire/record.h"
+
+namespace assize::scenarios::serve {
+
+/// The group of the workers, and their topics.
+inline constexpr std::string_view kConnectGroup = "_connect";
+inline constexpr std::string_view kConnectConfigs = "_connect-configs";
+inline constexpr std::string_view kConnectOffsets = "_connect-offsets";
+inline constexpr std::string_view kConnectStatus = "_connect-status";
+
+/// The state of the connectors, according to the records that the workers send to their topics.
+/// Source: KafkaConfigBackingStore and KafkaStatusBackingStore in Kafka Connect.
+class ConnectStatus {
+public:
+    /// See model::ConnectorFailed.
+    struct Failure {
+        std::string what;
+        std::string reason;
+        std::int32_t worker;  // See Input::copy.
+    };
+
+    void on_config(const model::wire::Record& record);
+    /// Returns the failure that the record reports, or null.
+    const Failure* on_status(const model::wire::Record& record, std::int32_t worker);
+    /// Forgets the failures of the worker, because its tasks will be started again.
+    void on_worker_ended(std::int32_t worker);
+
+    bool is_registered(const std::string& connector) const {
+        return registered_.contains(connector);
+    }
+    /// Returns true if the connector has tasks, and all of them have started.
+    bool runs(const std::string& connector) const;
+    /// Returns a task or a connector that has failed and was not started again, or null.
+    const Failure* failure() const {
+        return failures_.empty() ? nullptr : &failures_.begin()->second;
+    }
+
+private:
+    std::set<std::string> registered_;
+    std::map<std::string, std::int64_t> tasks_;  // Their number, by connector.
+    // These two have the keys of the status topic.
+    std::set<std::string> running_;
+    std::map<std::string, Failure> failures_;
+};
+
+}  // namespace assize::scenarios::serve

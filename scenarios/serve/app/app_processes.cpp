@@ -27,11 +27,13 @@ void AppProcesses::adopt(const Application& app) {
 void AppProcesses::follow(const Application& app) {
     for (const auto* all : {&app.services(), &app.copies()}) {
         for (const AppCopy& copy : *all) {
-            follow(copy.number, {.incarnation = copy.process->incarnation_id(),
-                                 .runs = copy.runs(),
-                                 .is_paused = copy.runs() && copy.process->paused(),
-                                 .is_signalled = copy.life.is_signalled,
-                                 .is_last = app.end() && !is_service(copy.number)});
+            follow(copy.number,
+                   {.incarnation = copy.process->incarnation_id(),
+                    .runs = copy.runs(),
+                    .is_paused = copy.runs() && copy.process->paused(),
+                    .is_signalled = copy.life.is_signalled,
+                    .is_discarded = copy.is_finished && programs_.may_be_killed(copy.number),
+                    .is_last = app.end() && !is_service(copy.number)});
         }
     }
 }
@@ -58,6 +60,11 @@ void AppProcesses::follow(std::uint8_t copy, const WantedState& wanted) {
                 .runs = true};
     }
     if (!real.runs) return;
+    if (wanted.is_discarded) {
+        real.runs = false;
+        real.is_skipped = true;
+        return runner_.signal(copy, SIGKILL);
+    }
     real.is_last = wanted.is_last;
     // The process continues one call late. It then finds the bytes that have arrived during the
     // pause, as on a real host, and does not take the pause for a timeout of their connection.

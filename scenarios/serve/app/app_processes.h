@@ -27,6 +27,7 @@ struct WantedState {
     bool runs = true;
     bool is_paused = false;
     bool is_signalled = false;  // True if the process should get SIGTERM.
+    bool is_discarded = false;  // True if nothing depends on an orderly end of the process.
     bool is_last = true;        // True if the process will not be started again.
 };
 
@@ -80,7 +81,7 @@ private:
         bool is_stopped = false;  // True while SIGSTOP has paused the process.
         bool was_paused = false;  // WantedState::is_paused at the previous call of follow().
         bool is_last = false;
-        bool is_skipped = false;  // True if it was told to stop while it was held.
+        bool is_skipped = false;  // True if it was discarded, or told to stop while it was held.
         std::optional<sim::Duration> signalled_at = std::nullopt;  // See CommandRunner::elapsed().
     };
     void say(const std::string& line) const {

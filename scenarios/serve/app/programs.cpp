@@ -265,6 +265,11 @@ bool Programs::is_listening(std::uint8_t service) {
     return own.port == 0 || os::is_listened_on(own.address, own.port);
 }
 
+bool Programs::may_be_killed(std::uint8_t program) const {
+    return is_service(program) && app_.services.at(program - kFirstService).kind &&
+           !stop_within(program);
+}
+
 std::optional<sim::Duration> Programs::stop_within(std::uint8_t program) const {
     return is_service(program) ? app_.services.at(program - kFirstService).stop_within
                                : app_.stop_within;

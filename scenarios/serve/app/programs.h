@@ -62,6 +62,9 @@ public:
     bool is_listening(std::uint8_t service);
     /// Returns true if the application listens on the port of AppPlan::ready, or has no such port.
     bool is_app_listening() const;
+    /// Returns true for a server with a `kind`, whose orderly end at the end of a session would
+    /// only cost time.
+    bool may_be_killed(std::uint8_t program) const;
     std::optional<sim::Duration> stop_within(std::uint8_t program) const;
     /// Returns null if the session has no worker of Kafka Connect.
     Registration* registration() { return registration_ ? &*registration_ : nullptr; }

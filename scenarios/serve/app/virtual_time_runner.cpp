@@ -15,6 +15,7 @@
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/run/run_folder.h"
 #include "sim/containers.h"
+#include "sim/native/os/instruction_traps.h"
 #include "sim/native/supervisor/supervisor.h"
 #include "sim/scope_exit.h"
 
@@ -129,6 +130,7 @@ VirtualTimeRunner::~VirtualTimeRunner() {
 
 void VirtualTimeRunner::in_simulation(const std::function<void()>& action) {
     const auto job = [&] {
+        const os::InstructionTraps for_whole_job;
         sim::Simulation& simulation = machine_->simulation;
         simulation.run_until(now_);
         machine_->loop.run_until(now_);

@@ -10,17 +10,20 @@ namespace assize::os {
 
 namespace {
 
-std::int64_t now_ns() {
-    const auto since_boot = std::chrono::steady_clock::now().time_since_epoch();
-    return std::chrono::duration_cast<std::chrono::nanoseconds>(since_boot).count();
+std::int64_t now_ns(Stopwatch::Resolution resolution) {
+    timespec now{};
+    clock_gettime(resolution == Stopwatch::kCoarse ? CLOCK_MONOTONIC_COARSE : CLOCK_MONOTONIC,
+                  &now);
+    return now.tv_sec * 1'000'000'000 + now.tv_nsec;
 }
 
 }  // namespace
 
-Stopwatch::Stopwatch() : begun_ns_(now_ns()) {}
+Stopwatch::Stopwatch(Resolution resolution)
+    : resolution_(resolution), begun_ns_(now_ns(resolution)) {}
 
 std::int64_t Stopwatch::elapsed_ns() const {
-    return now_ns() - begun_ns_;
+    return now_ns(resolution_) - begun_ns_;
 }
 
 std::int64_t own_cpu_ns() {

@@ -9,10 +9,15 @@ namespace assize::os {
 /// Measures real time. The result may be shown to the user, but must not affect anything else.
 class Stopwatch {
 public:
-    Stopwatch();
+    /// A coarse reading can be some milliseconds old, but needs no rdtsc (see InstructionTraps).
+    enum Resolution : bool { kFine, kCoarse };
+
+    Stopwatch() : Stopwatch(kFine) {}
+    explicit Stopwatch(Resolution resolution);
     std::int64_t elapsed_ns() const;
 
 private:
+    Resolution resolution_;
     std::int64_t begun_ns_;
 };
 

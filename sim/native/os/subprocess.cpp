@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "sim/containers.h"
+#include "sim/native/os/instruction_traps.h"
 #include "sim/native/os/process_table.h"
 
 namespace assize::os {
@@ -173,6 +174,7 @@ std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
         if (!sim::contains(hidden_variables, name)) environment.emplace_back(*each);
     }
     const Pipe output = open_pipe();
+    InstructionTraps::set(Trapped::kNothing);
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
     posix_spawn_file_actions_adddup2(&actions, output.write_end, STDOUT_FILENO);
@@ -211,6 +213,7 @@ sim::Result<void, std::string> ChildProcess::start(const std::vector<std::string
                                                    const ChildOptions& options) {
     const Pipe errors = open_pipe();
     const pid_t parent = getpid();
+    InstructionTraps::set(Trapped::kNothing);
     const pid_t guardian = fork();
     if (guardian == 0) run_guardian(parent, command, options, errors.write_end);
     if (guardian < 0) write_errno(errors.write_end);

@@ -7,6 +7,8 @@
 #include <array>
 #include <span>
 
+#include "sim/native/os/instruction_traps.h"
+
 namespace assize::supervisor {
 
 namespace {
@@ -29,6 +31,7 @@ EventLoop::EventLoop(sim::Simulation& simulation, Clock clock)
 }
 
 void EventLoop::run_until(sim::Instant limit) {
+    const os::InstructionTraps traps;
     for (;;) {
         simulation_.run_until(simulation_.now());  // Run the fibers that were notified.
         if (is_virtual_ && notify_watches()) continue;

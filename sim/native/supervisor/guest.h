@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "sim/disk/file.h"
+#include "sim/native/os/instruction_traps.h"
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/native/supervisor/supervisor.h"
 #include "sim/native/supervisor/tracee.h"
@@ -84,6 +85,7 @@ struct GuestProcess {
     bool has_ended = false;
     std::int64_t alarm = 0;  // The key of its interval timer in Guest::timers, or 0.
     std::vector<TaggedDescriptor> signal_descriptors = {};
+    os::Trapped traps = os::Trapped::kNothing;
     SignalAction action_of_sigsegv = {};  // See keep_handler_of_sigsegv().
 
     std::ptrdiff_t living_threads() const;
@@ -124,7 +126,7 @@ struct Guest {
     std::int64_t last_key = 0;
     /// The real time since the last call of Supervisor::is_asked_to_stop(), and since its first
     /// yes.
-    os::Stopwatch since_check = {};
+    os::Stopwatch since_check{os::Stopwatch::kCoarse};
     std::optional<os::Stopwatch> since_request_to_stop = {};
 
     /// Adds a sentence to Supervisor::unsupported. `what` continues the name of the program.

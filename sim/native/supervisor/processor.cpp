@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdlib>
+#include <map>
 #include <tuple>
 
 #if defined(__x86_64__)
@@ -25,10 +26,13 @@ struct CpuidResult {
     std::uint32_t eax, ebx, ecx, edx;
 };
 
-CpuidResult real_cpuid([[maybe_unused]] std::uint32_t leaf, [[maybe_unused]] std::uint32_t part) {
-    CpuidResult result{};
+/// Keeps its results, because the instruction is slow in a virtual machine.
+CpuidResult real_cpuid(std::uint32_t leaf, std::uint32_t part) {
+    thread_local std::map<std::pair<std::uint32_t, std::uint32_t>, CpuidResult> known;
+    const auto [entry, is_new] = known.try_emplace({leaf, part});
+    CpuidResult& result = entry->second;
 #if defined(__x86_64__)
-    __cpuid_count(leaf, part, result.eax, result.ebx, result.ecx, result.edx);
+    if (is_new) __cpuid_count(leaf, part, result.eax, result.ebx, result.ecx, result.edx);
 #endif
     return result;
 }

@@ -61,6 +61,7 @@ Program::Program(Supervisor& supervisor, Sandbox sandbox, std::string disk_folde
     : supervisor_(supervisor), sandbox_(std::move(sandbox)), disk_folder_(std::move(disk_folder)) {}
 
 sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
+    os::InstructionTraps::set(os::Trapped::kNothing);
     const pid_t first = TRY(start_sandbox(sandbox_));
     const sim::Random random = fiber.host()
                                    .simulation()

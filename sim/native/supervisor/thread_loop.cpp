@@ -29,7 +29,7 @@ bool is_too_slow_to_stop(Guest& guest) {
     constexpr std::int64_t kCheckEveryNs = 100'000'000, kGraceNs = 5'000'000'000;
     if (guest.since_request_to_stop) return guest.since_request_to_stop->elapsed_ns() > kGraceNs;
     if (guest.since_check.elapsed_ns() < kCheckEveryNs) return false;
-    guest.since_check = os::Stopwatch();
+    guest.since_check = os::Stopwatch(os::Stopwatch::kCoarse);
     if (guest.supervisor.is_asked_to_stop()) guest.since_request_to_stop.emplace();
     return false;
 }
@@ -79,6 +79,7 @@ void ThreadLoop::run() {
         if (!std::exchange(has_current_clock_, false) && thread_.process.runs_program)
             update_clock_page(tracee_, fiber_, guest_.uptime);
         if (const int error = tracee_.take_error()) return on_failed_access(error);
+        os::InstructionTraps::set(thread_.process.traps);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
             case Stop::kCall: on_call(); break;
             case Stop::kChild:
@@ -139,6 +140,7 @@ void ThreadLoop::on_child(Stop stop) {
     const bool is_thread = tgkill(thread_.process.id, child, 0) == 0;
     GuestProcess& process = is_thread ? thread_.process : add_process(guest_, child);
     process.runs_program = thread_.process.runs_program;
+    process.traps = thread_.process.traps;
     process.signal_descriptors = thread_.process.signal_descriptors;
     process.action_of_sigsegv = thread_.process.action_of_sigsegv;
     start_thread(guest_, fibers_, process, child);
@@ -166,8 +168,10 @@ void ThreadLoop::on_exec() {
         return installed.error() == ESRCH ? on_exit() : on_failed_access(installed.error());
     // The program of an image has already looked at the processor. Hiding it would make each stop
     // slower, because the kernel must then change a register of the processor.
-    if (guest_.sandbox.image.empty() || guest_.processes.size() > 2) return trap_cpuid(tracee_);
-    become_copy();
+    process.traps = os::Trapped::kRdtsc;
+    if (!guest_.sandbox.image.empty() && guest_.processes.size() <= 2) return become_copy();
+    trap_cpuid(tracee_);
+    if (can_hide_processor()) process.traps = os::Trapped::kRdtscAndCpuid;
 }
 
 void ThreadLoop::become_copy() {

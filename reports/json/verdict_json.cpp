@@ -340,6 +340,12 @@ static void members(JsonMembers& json, checkers::CommandFailure& failure) {
     json.required("stopped", failure.was_stopped);
 }
 
+static void members(JsonMembers& json, ProgramCost& cost) {
+    json.required("name", cost.name);
+    json.required("cpu_ns", cost.cpu_ns);
+    json.required("timeouts_per_second", cost.timeouts_per_second);
+}
+
 static void members(JsonMembers& json, RunStats& stats) {
     json.required("events", stats.events);
     json.required("virtual_ns", stats.virtual_ns);
@@ -348,6 +354,7 @@ static void members(JsonMembers& json, RunStats& stats) {
     json.required("records_delivered", stats.records_delivered);
     json.required("faults", stats.faults);
     json.optional("faults_idle", stats.faults_idle);
+    json.optional("programs", stats.programs, !stats.programs.empty());
 }
 
 static void members(JsonMembers& json, RealTarget& target) {

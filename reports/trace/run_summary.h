@@ -12,6 +12,17 @@
 namespace assize::reports {
 
 /// The counts and durations that describe how large a run was.
+/// The cost of a program in a session in virtual time.
+struct ProgramCost {
+    std::string name;  // For example "service-db", "setup" or "Assize".
+    std::int64_t cpu_ns = 0;
+    std::int64_t timeouts_per_second = 0;  // Of virtual time.
+
+    /// Returns true if the program's timeouts cost more than those of the usual runtimes.
+    bool is_restless() const { return timeouts_per_second >= 300; }
+    bool operator==(const ProgramCost&) const = default;
+};
+
 struct RunStats {
     std::int64_t events = 0;  // The number of events in the trace.
     std::int64_t virtual_ns = 0;
@@ -20,6 +31,7 @@ struct RunStats {
     std::int64_t records_delivered = 0;
     std::int64_t faults = 0;       // The number of faults that started.
     std::int64_t faults_idle = 0;  // The number of random faults that started but had no effect.
+    std::vector<ProgramCost> programs = {};
 
     bool operator==(const RunStats&) const = default;
 };

@@ -267,9 +267,23 @@ bool SessionFrontend::is_app_over() {
         !stages_->is_over(app))
         return false;
     note_forced_stop();
+    if (is_setup_only_in_databases()) options_.programs.saved_setup().publish();
     if (app.end()->reason == model::AppEnd::kFailed && processes_->last_error())
         command_failure_ = processes_->last_error();
     return true;
+}
+
+/// A file that a program changes may be one that the setup has to reset for each session.
+bool SessionFrontend::is_setup_only_in_databases() const {
+    using enum supervisor::FileReach;
+    if (!in_virtual_time_ || has_setup_used_kafka_) return false;
+    return std::ranges::none_of(costs(), [&](const reports::ProgramCost& each) {
+        const ServicePlan* service =
+            sim::find_by(options_.programs.plan().services, each.name, &ServicePlan::process);
+        const bool is_setup = each.name == options_.programs.name_of(serve::kSetupTask);
+        return !(service && service->is_database()) &&
+               in_virtual_time_->has_changed_files(each.name, is_setup ? kMounts : kMachine);
+    });
 }
 
 bool SessionFrontend::is_command_over() {
@@ -304,6 +318,8 @@ std::vector<std::string> SessionFrontend::obstacles() const {
 
 void SessionFrontend::record(const serve::Input& input) {
     write(to_bytes(input));
+    if (input.kind == serve::Input::Kind::kOpen && input.copy == serve::kSetupTask)
+        has_setup_used_kafka_ = true;
     if (input.kind == serve::Input::Kind::kOnlyWatching)
         say_now("The session waits for late outputs, until the time `within` has passed");
 }

@@ -69,6 +69,10 @@ public:
     sim::Duration run_command(std::span<pollfd> descriptors, sim::Duration most) {
         return in_virtual_time_->run(descriptors, most);
     }
+    /// Before the test, Assize itself sends requests to the programs, which may wake them.
+    bool skip_command(sim::Duration time) {
+        return (!stages_ || stages_->test_began_at()) && in_virtual_time_->skip(time);
+    }
 
     /// Returns the time since the first cluster became ready, on the clock of the command.
     sim::Duration elapsed() const;
@@ -80,6 +84,9 @@ public:
     /// See VirtualTimeRunner::notes().
     std::vector<std::string> notes() const {
         return in_virtual_time_ ? in_virtual_time_->notes() : std::vector<std::string>();
+    }
+    std::vector<reports::ProgramCost> costs() const {
+        return in_virtual_time_ ? in_virtual_time_->costs() : std::vector<reports::ProgramCost>();
     }
 
     /// Prints a line for the user, unless the output is quiet.
@@ -109,6 +116,7 @@ private:
     bool is_command_over();
     void note_forced_stop();
     bool is_app_over();
+    bool is_setup_only_in_databases() const;
     void note_interruption();
     std::FILE* stream() const { return common_.json ? stderr : stdout; }
     void write(const std::vector<std::byte>& bytes);
@@ -137,6 +145,7 @@ private:
     std::optional<serve::AppStages> stages_;  // Likewise.
     bool has_given_references_ = false;       // To the current cluster.
     bool has_warned_ = false;  // True once we have warned that the command has sent no request.
+    bool has_setup_used_kafka_ = false;
     bool was_interrupted_ = false;
     std::optional<serve::CommandFailure> command_failure_;
     bool is_signalled_ = false;  // True once a command without [app] has got SIGTERM.

@@ -171,6 +171,7 @@ serve::LiveSourceOptions SessionLoop::source_options(serve::ServiceRelay& relay)
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused,
             .run_clients = run_clients,
+            .skip_clients = std::bind_front(&SessionFrontend::skip_command, &session_),
             .relay = &relay};
 }
 
@@ -351,6 +352,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     }
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
     if (session_.was_interrupted()) summary.completed = false;
+    summary.stats.programs = session_.costs();
     summary.logged_errors = session_.take_logged_errors();
     // Leave the exit code out of the report, because with_command() may still change it. That
     // happens if the user's command has failed or has sent no request.
@@ -441,7 +443,8 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
     std::optional<InterruptGuard> interrupt_guard(std::in_place);
     auto references = references_for(plan, options, common);
     if (!references) return print_error(ExitCode::kBadInput, references.error());
-    const auto programs = serve::Programs::make(plan, options.command, open.sockets);
+    const auto programs = serve::Programs::make(plan, options.command, open.sockets,
+                                                {options.new_archive, options.saved_setup});
     if (!programs) return print_error_lines(programs.error().code, programs.error().why);
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "the session was interrupted before its start");

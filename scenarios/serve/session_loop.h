@@ -38,6 +38,8 @@ struct ServeOptions : PlanOptions {
     /// the file with the result of run_references().
     bool is_reference = false;
     std::optional<std::string> references = std::nullopt;
+    std::string new_archive = {};  // See SessionShortcuts for these two.
+    std::string saved_setup = {};
     Limits limits = {};  // The limits apply to each cluster separately.
 };
 

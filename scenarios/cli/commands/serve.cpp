@@ -64,6 +64,14 @@ void add_serve(Command& command) {
         .option("--references", "FILE", options.references,
                 "The results of the runs without faults")
         ->group(kHiddenOptions);
+    command
+        .option("--archive-classes", "FILE", options.new_archive,
+                "Write the archive of Kafka Connect's classes")
+        ->group(kHiddenOptions);
+    command
+        .option("--saved-setup", "FOLDER", options.saved_setup,
+                "The databases after the setup of an earlier session")
+        ->group(kHiddenOptions);
     add_plan_options(command, options);
     add_limits(command, options.limits);
     add_time_limit(command, "--max-cpu", options.limits.cpu,

@@ -173,7 +173,7 @@ void AppStages::start_services() {
 // --- The stages of the application.
 
 std::optional<Input> AppStages::run_setup() {
-    if (plan_.setup) {
+    if (plan_.setup && !programs_.saved_setup().exists()) {
         const auto ended = run_task(kSetupTask, *plan_.setup, {});
         if (!ended) return std::nullopt;
         if (ended->status != 0) {
@@ -184,6 +184,7 @@ std::optional<Input> AppStages::run_setup() {
                 programs_.log_of(kSetupTask));
             return Application::input_of({model::AppEnd::kFailed, false});
         }
+        programs_.copy_databases();
     }
     const auto ends_at_command = [](const DeliveryPlan& each) {
         return each.to_command.has_value();

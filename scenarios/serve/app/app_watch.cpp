@@ -12,6 +12,7 @@ namespace {
 /// A look at the cluster is expensive, so looks become rarer while nothing changes.
 constexpr sim::Duration kShortestBetweenLooks = sim::Duration::milliseconds(50);
 constexpr sim::Duration kLongestBetweenLooks = sim::Duration::milliseconds(500);
+constexpr sim::Duration kLongestWhileWatching = sim::Duration::seconds(3);
 /// The minimum time without output before the application counts as finished. The longer time
 /// applies if the application reads a topic without a consumer group. No committed offsets show its
 /// progress then, and records may still be waiting in a client's buffer.
@@ -98,11 +99,13 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
                       .expects_more = !has_all_input || faults.has_timed_step(),
                       .is_awaited = progress.has(ClientProgress::Work::kAwaited),
                       .is_starting = is_starting,
+                      .has_repeated = has_repeated_outputs(clients_, position, listings_, seeded_),
                       .wait_for_outputs = owed};
     if (std::exchange(last_state_, state) != state) state_since_ = now;
     next_look_ =
         now + std::clamp((now - std::max(state_since_, output_at_.value_or(state_since_))) / 10,
-                         kShortestBetweenLooks, kLongestBetweenLooks);
+                         kShortestBetweenLooks,
+                         is_only_watching_ ? kLongestWhileWatching : kLongestBetweenLooks);
     const sim::Duration pause = std::clamp((now - (is_disturbed ? state_since_ : changed_at_)) / 2,
                                            kShortestBetweenListings, kLongestBetweenListings);
     wants_listings_ = owed && has_all_input && position.has_fetched && are_services_ready &&
@@ -155,7 +158,7 @@ std::optional<Input> AppWatch::end_after_watching(const State& state, model::App
         const sim::Instant now = clients_.world().simulation().now();
         calm = std::min(calm, clients_.recorder().activity().progress().stalled_for(now));
     }
-    if (calm >= scaled(longest) || clients_.fault_driver().has_active_fault())
+    if (calm >= scaled(longest) || state.has_repeated || clients_.fault_driver().has_active_fault())
         return Application::input_of(end);
     if (std::exchange(is_only_watching_, true)) return std::nullopt;
     return Input{Input::Kind::kOnlyWatching};

@@ -40,6 +40,7 @@ private:
         bool expects_more;  // More input will come, or a fault will start or end.
         bool is_awaited;    // One of its consumers still has to regain its place in a group.
         bool is_starting;   // One of its copies has not finished starting.
+        bool has_repeated;  // See has_repeated_outputs().
         /// The time without an output for which a missing output is waited for.
         std::optional<sim::Duration> wait_for_outputs;
 

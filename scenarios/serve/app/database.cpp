@@ -18,6 +18,7 @@ sim::Result<void, std::string> Database::create_for(const std::filesystem::path&
                                                     std::string_view settings,
                                                     const real::FolderContent& fill) {
     server_ = program;
+    if (!saved_.empty()) return copy_database(saved_, folder());
     struct stat status{};
     stat(server_.c_str(), &status);
     sim::RunningHash hash;
@@ -32,7 +33,16 @@ sim::Result<void, std::string> Database::create_for(const std::filesystem::path&
 sim::Result<void, std::string> copy_database(const std::filesystem::path& from,
                                              const std::filesystem::path& to) {
     std::error_code error;
-    std::filesystem::copy(from, to, std::filesystem::copy_options::recursive, error);
+    std::filesystem::create_directories(to, error);
+    if (!error) std::filesystem::permissions(to, std::filesystem::perms::owner_all, error);
+    if (error) return sim::Failure(fmt::format("cannot make {}: {}", to.string(), error.message()));
+    for (std::filesystem::directory_iterator each(from, error), end; !error && each != end;) {
+        std::error_code ignored;
+        if (!each->is_symlink(ignored) && !each->is_socket(ignored))
+            std::filesystem::copy(*each, to / each->path().filename(),
+                                  std::filesystem::copy_options::recursive, error);
+        if (!error) each.increment(error);
+    }
     if (!error) return {};
     return sim::Failure(fmt::format("cannot copy the database {} to {}: {}", from.string(),
                                     to.string(), error.message()));

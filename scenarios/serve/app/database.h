@@ -23,6 +23,8 @@ public:
     Database(const ServicePlan& plan, const os::PrivateFolder& folder, Time time);
     virtual ~Database() = default;
 
+    /// Makes create() copy this folder instead of an empty database, unless the path is empty.
+    void start_from(std::filesystem::path saved) { saved_ = std::move(saved); }
     /// Copies an empty database into the folder. That database is created once, in Assize's cache.
     /// Fails: The server is not installed, its setup fails, or a file cannot be written.
     virtual sim::Result<void, std::string> create() = 0;
@@ -56,8 +58,10 @@ private:
     const Time time_;
     std::string own_options_;
     std::filesystem::path server_;
+    std::filesystem::path saved_;
 };
 
+/// Leaves out the sockets of a server that runs, and the links to them.
 sim::Result<void, std::string> copy_database(const std::filesystem::path& from,
                                              const std::filesystem::path& to);
 

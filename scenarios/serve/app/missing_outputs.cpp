@@ -71,6 +71,22 @@ bool lacks_outputs(const DeliveryPlan& delivery, const RealClients& clients,
 
 }  // namespace
 
+bool has_repeated_outputs(const RealClients& clients, const AppPosition& position,
+                          const Listings& listings, const Listings& seeded) {
+    const std::vector<DeliveryPlan>& all = clients.world().plan().app->deliveries;
+    // With further deliveries, only the checker can tell whose outputs they are.
+    if (all.size() != 1 || all.front().guarantee == DeliveryGuarantee::kAtLeastOnce) return false;
+    const DeliveryPlan& only = all.front();
+    const CommandOutcome* listing =
+        only.to_command ? sim::lookup(listings, *only.to_command) : nullptr;
+    if (!only.from || !listing) return false;
+    const CommandOutcome* at_start = sim::lookup(seeded, *only.to_command);
+    if (at_start && !at_start->output.empty()) return false;
+    const std::int64_t distinct = distinct_lines_of(*listing);
+    return std::ssize(listing->lines()) > distinct &&
+           distinct == sim::value_or(position.offsets, *only.from, 0);
+}
+
 std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients,
                                                       const AppPosition& position,
                                                       const Listings& listings,

@@ -20,4 +20,8 @@ std::optional<sim::Duration> wait_for_missing_outputs(const RealClients& clients
                                                       const Listings& listings,
                                                       const Listings& seeded);
 
+/// Returns true if the only delivery has all its outputs, and more than its guarantee allows.
+bool has_repeated_outputs(const RealClients& clients, const AppPosition& position,
+                          const Listings& listings, const Listings& seeded);
+
 }  // namespace assize::scenarios::serve

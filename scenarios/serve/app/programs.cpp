@@ -14,6 +14,7 @@
 #include "scenarios/plan/permissions.h"
 #include "scenarios/serve/app/mariadb.h"
 #include "scenarios/serve/app/postgres.h"
+#include "scenarios/serve/connect/class_archive.h"
 #include "sim/native/supervisor/sandbox.h"
 
 namespace assize::scenarios::serve {
@@ -93,11 +94,16 @@ bool has_fixed_port(const AppPlan& app) {
 
 sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const Plan& plan,
                                                                  std::vector<std::string> command,
-                                                                 os::PrivateFolder sockets) {
+                                                                 os::PrivateFolder sockets,
+                                                                 SessionShortcuts shortcuts) {
     std::unique_ptr<Programs> made(new Programs);
     made->app_ = plan.app.value_or(AppPlan());
     made->brokers_ = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
     if (first_worker_of(made->app_)) made->connect_ = TRY(ConnectCluster::find(made->app_));
+    if (made->connect_ && sockets && shortcuts.new_archive.empty())
+        made->archive_ = archive_of_classes(*made->connect_, plan, command);
+    if (sockets) made->saved_setup_ = SavedSetup(shortcuts.saved_setup);
+    made->shortcuts_ = std::move(shortcuts);
     made->command_ = std::move(command);
     made->sockets_ = std::move(sockets);
     for (const ServicePlan& each : made->app_.services) TRY(made->add_service(each));
@@ -142,6 +148,7 @@ sim::Result<std::uint16_t, LoadError> Programs::choose_port(const ServicePlan& p
         } else {
             service.database = std::make_unique<MariaDb>(plan, service.folder, clock);
         }
+        service.database->start_from(saved_setup_.database(plan));
         TRY(service.database->create().map_error(unavailable));
         service.address = service.database->address();
         service.port = service.database->usual_port();
@@ -165,8 +172,13 @@ sim::Result<std::uint16_t, LoadError> Programs::choose_port(const ServicePlan& p
 sim::Result<void, std::string> Programs::add_worker(const ServicePlan& plan, Service& service,
                                                     std::uint16_t offered_port) {
     const std::filesystem::path seen = sockets_ ? kServiceFolderInSandbox : *service.folder;
+    std::vector<std::string> java_options;
+    if (std::error_code ignored; std::filesystem::exists(archive_, ignored))
+        java_options.push_back("-XX:SharedArchiveFile=" + archive_.string());
+    if (!shortcuts_.new_archive.empty() && !registration_)
+        java_options.push_back("-XX:ArchiveClassesAtExit=" + shortcuts_.new_archive);
     service.worker = TRY(connect_->prepare_worker(
-        plan, {*service.folder, seen, service.port, offered_port, brokers_}));
+        plan, {*service.folder, seen, service.port, offered_port, brokers_, java_options}));
     if (!registration_)
         registration_.emplace(connect_->connectors(), service.address, service.port);
     return {};
@@ -263,6 +275,17 @@ bool Programs::is_listening(std::uint8_t service) {
     const Service& own = services_.at(service - kFirstService);
     if (own.database) return own.database->is_ready();
     return own.port == 0 || os::is_listened_on(own.address, own.port);
+}
+
+void Programs::copy_databases() {
+    std::map<std::string, std::filesystem::path> folders;
+    for (std::uint8_t i = 0; i < services_.size(); ++i) {
+        const ServicePlan& plan = app_.services[i];
+        // A service without a kind may have used a database, and would do so again.
+        if (!plan.kind || (plan.is_worker() && relay_.was_reached(i))) return;
+        if (plan.is_database()) folders[plan.name] = *services_[i].folder;
+    }
+    saved_setup_.copy(folders);
 }
 
 bool Programs::may_be_killed(std::uint8_t program) const {

@@ -12,6 +12,7 @@
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/serve/app/command_runner.h"
 #include "scenarios/serve/app/database.h"
+#include "scenarios/serve/app/saved_setup.h"
 #include "scenarios/serve/connect/connect_cluster.h"
 #include "scenarios/serve/connect/registration.h"
 #include "scenarios/serve/sockets/service_relay.h"
@@ -31,6 +32,15 @@ void warn_of_inherited_urls(const std::optional<AppPlan>& app);
 /// Returns true if two sessions in real time would need the same port.
 bool has_fixed_port(const AppPlan& app);
 
+/// The files through which sessions in virtual time save work. An empty path stands for no file.
+struct SessionShortcuts {
+    /// The file to which the first worker of Kafka Connect writes the archive of its classes.
+    std::string new_archive = {};
+    /// If this folder exists, it has the databases after the setup, which then does not run again.
+    /// Otherwise the session creates it, if the setup has had no other effect.
+    std::string saved_setup = {};
+};
+
 /// Describes the real programs of a session, and owns the folders and the relay of its services.
 /// The programs have the numbers of Input::copy. This class starts none of them.
 class Programs {
@@ -39,7 +49,8 @@ public:
     /// Fails: A folder or a port cannot be made, or another program uses the port of a service.
     static sim::Result<std::unique_ptr<Programs>, LoadError> make(const Plan& plan,
                                                                   std::vector<std::string> command,
-                                                                  os::PrivateFolder sockets);
+                                                                  os::PrivateFolder sockets,
+                                                                  SessionShortcuts shortcuts);
 
     const AppPlan& plan() const { return app_; }
     /// Sets the folder in which the services and the tasks get their logs.
@@ -68,6 +79,10 @@ public:
     std::optional<sim::Duration> stop_within(std::uint8_t program) const;
     /// Returns null if the session has no worker of Kafka Connect.
     Registration* registration() { return registration_ ? &*registration_ : nullptr; }
+    SavedSetup& saved_setup() { return saved_setup_; }
+    /// Copies the databases for saved_setup(), unless the setup has used another service.
+    /// Requires: The setup has just ended.
+    void copy_databases();
     ServiceRelay& relay() { return relay_; }
 
 private:
@@ -90,6 +105,9 @@ private:
     std::string local(const char* address) const;
 
     AppPlan app_;
+    SessionShortcuts shortcuts_;
+    SavedSetup saved_setup_;
+    std::filesystem::path archive_;  // See archive_of_classes().
     std::int64_t brokers_ = 0;
     std::optional<ConnectCluster> connect_;
     std::optional<Registration> registration_;

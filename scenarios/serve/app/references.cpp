@@ -2,66 +2,27 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <poll.h>
 
 #include <algorithm>
 #include <array>
-#include <csignal>
-#include <filesystem>
 #include <nlohmann/json.hpp>
-#include <utility>
 
 #include "scenarios/console/interrupt.h"
-#include "scenarios/launch/saved_run.h"
-#include "scenarios/plan/format/plan_file.h"
-#include "scenarios/plan/permissions.h"
 #include "scenarios/run/run_folder.h"
+#include "scenarios/serve/app/calm_session.h"
 #include "sim/native/os/input_file.h"
-#include "sim/native/os/output_file.h"
-#include "sim/native/os/private_folder.h"
-#include "sim/native/os/subprocess.h"
 
 namespace assize::scenarios::serve {
 
 namespace {
 
-/// One run without faults.
-class ReferenceRun {
-public:
-    sim::Result<void, std::string> start(const Plan& plan, const std::vector<std::string>& options,
-                                         const std::vector<std::string>& command) {
-        folder_ = TRY(os::make_private_folder());
-        TRY(os::write_whole_file(*folder_ / kPlanFile, to_toml(plan)));
-        std::error_code ignored;
-        std::vector<std::string> words{std::filesystem::read_symlink("/proc/self/exe", ignored),
-                                       "serve",
-                                       *folder_ / kPlanFile,
-                                       "--as-reference",
-                                       "--quiet",
-                                       "--port=0",
-                                       "--out=" + folder_->string()};
-        if (permissions().commands) words.emplace_back("--allow-commands");
-        for (const auto& more : {permission_arguments(), options, {"--"}, command})
-            words.insert(words.end(), more.begin(), more.end());
-        return child_.start(words, {.file = *folder_ / "output.txt"});
-    }
-
-    /// Waits for the run, and returns its results as JSON.
-    std::string finish() {
-        for (bool was_told = false; !child_.exit_status(); poll(nullptr, 0, 10)) {
-            if (InterruptGuard::is_interrupt_requested() && !std::exchange(was_told, true))
-                child_.signal(SIGTERM);
-        }
-        const auto results = os::read_whole_file(latest_run_in(*folder_) / kResultsFile);
-        return results ? *results
-                       : to_results_json({fmt::format("assize serve ended with exit code {}",
-                                                      *child_.exit_status())});
-    }
-
-private:
-    os::PrivateFolder folder_;
-    os::ChildProcess child_;
-};
+/// Waits for the run, and returns its results as JSON.
+std::string results_of_run(CalmSession& run) {
+    const int status = run.wait();
+    const auto results = os::read_whole_file(run.folder() / kResultsFile);
+    return results ? *results
+                   : to_results_json({fmt::format("assize serve ended with exit code {}", status)});
+}
 
 checkers::ObservedResults results_in(const nlohmann::json& json) {
     checkers::ObservedResults read{json.at("problem"), json.at("input")};
@@ -90,10 +51,7 @@ std::string to_results_json(const checkers::ObservedResults& observed) {
 std::string run_references(const Plan& plan, const std::vector<std::string>& options,
                            const std::vector<std::string>& command, bool has_virtual_time) {
     Plan calm = plan;
-    calm.faults.clear();
-    calm.expect.clear();
-    calm.expected_caveats.clear();
-    std::array<ReferenceRun, 2> runs;
+    std::array<CalmSession, 2> runs;
     std::array<std::string, 2> results;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         // The producers have their own seeds. With these, the results do not depend on the session.
@@ -103,10 +61,10 @@ std::string run_references(const Plan& plan, const std::vector<std::string>& opt
                                  : runs[i].start(calm, options, command);
         if (!started) results[i] = to_results_json({"Assize could not start: " + started.error()});
         // In real time, two sessions would compete for the application's ports and files.
-        if (started && !has_virtual_time) results[i] = runs[i].finish();
+        if (started && !has_virtual_time) results[i] = results_of_run(runs[i]);
     }
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        if (results[i].empty()) results[i] = runs[i].finish();
+        if (results[i].empty()) results[i] = results_of_run(runs[i]);
     }
     return fmt::format("[{}]", fmt::join(results, ","));
 }

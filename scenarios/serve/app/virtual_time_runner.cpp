@@ -14,6 +14,7 @@
 #include "scenarios/launch/limits.h"
 #include "scenarios/plan/hidden_text.h"
 #include "scenarios/run/run_folder.h"
+#include "scenarios/serve/app/cost_words.h"
 #include "sim/containers.h"
 #include "sim/native/os/instruction_traps.h"
 #include "sim/native/supervisor/supervisor.h"
@@ -140,6 +141,7 @@ void VirtualTimeRunner::in_simulation(const std::function<void()>& action) {
         next_event_ = simulation.scheduler().next_time();
         return true;
     };
+    is_asleep_ = false;
     mailbox_.run(job, [] { return false; });
     std::FILE* const stream = setup_.output == os::StandardOutput::kShared ? stdout : stderr;
     std::array<char, 4096> bytes;
@@ -214,8 +216,10 @@ std::uint8_t VirtualTimeRunner::copy_at(int descriptor) {
 sim::Duration VirtualTimeRunner::run(std::span<pollfd> descriptors, sim::Duration most) {
     const auto is_ready = [&] { return poll(descriptors.data(), descriptors.size(), 0) > 0; };
     const sim::Instant begin = now_, limit = now_ + most;
+    is_asleep_ = false;
     if (is_ready()) return sim::Duration::zero();
-    if (next_event_ > limit && !machine_->loop.has_news()) {
+    is_asleep_ = next_event_ > limit && !machine_->loop.has_news();
+    if (is_asleep_) {
         now_ = limit;
     } else {
         in_simulation([&, &simulation = machine_->simulation] {
@@ -224,6 +228,25 @@ sim::Duration VirtualTimeRunner::run(std::span<pollfd> descriptors, sim::Duratio
         });
     }
     return now_ - begin;
+}
+
+bool VirtualTimeRunner::skip(sim::Duration time) {
+    if (!is_asleep_ || next_event_ <= now_ + time) return false;
+    now_ = now_ + time;
+    return true;
+}
+
+std::vector<reports::ProgramCost> VirtualTimeRunner::costs() const {
+    std::vector<reports::ProgramCost> all{{"Assize", os::own_cpu_ns()}};
+    const std::int64_t seconds = std::max<std::int64_t>(elapsed() / sim::Duration::seconds(1), 1);
+    for (const auto& [name, usage] : machine_->tracer.usage)
+        all.push_back({name, usage.cpu_time.nanoseconds(), usage.timeouts / seconds});
+    return all;
+}
+
+bool VirtualTimeRunner::has_changed_files(const std::string& program,
+                                          supervisor::FileReach reach) const {
+    return sim::value_or_empty(machine_->tracer.usage, program).changed_files >= reach;
 }
 
 std::vector<std::string> VirtualTimeRunner::obstacles() const {
@@ -241,6 +264,9 @@ std::vector<std::string> VirtualTimeRunner::notes() const {
         return "COMMAND sent UDP packets to " + each +
                ", which reach no other program in virtual time";
     });
+    for (const reports::ProgramCost& each : costs()) {
+        if (each.is_restless()) all.push_back(restless_in_words(each));
+    }
     for (const auto& [program, calls] : machine_->tracer.probes) {
         all.push_back(fmt::format("{} had to do without these system calls in virtual time: {}",
                                   program, fmt::join(calls, ", ")));

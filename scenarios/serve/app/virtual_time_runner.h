@@ -7,11 +7,13 @@
 #include <span>
 #include <thread>
 
+#include "reports/trace/run_summary.h"
 #include "scenarios/serve/app/command_runner.h"
 #include "scenarios/serve/app/error_lines.h"
 #include "scenarios/serve/sockets/mailbox.h"
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/native/os/private_folder.h"
+#include "sim/native/supervisor/supervisor.h"
 
 namespace assize::scenarios::serve {
 
@@ -38,6 +40,13 @@ public:
     /// Runs the command until one of the caller's descriptors is ready, but for at most `most`.
     /// Returns the time that has passed.
     sim::Duration run(std::span<pollfd> descriptors, sim::Duration most);
+    /// Lets `time` pass and returns true, if the programs sleep all that time.
+    /// Requires: The caller has not used a socket of theirs since the last call of run().
+    bool skip(sim::Duration time);
+    /// Returns what the programs and Assize itself have cost so far.
+    std::vector<reports::ProgramCost> costs() const;
+    /// Returns true if the program has tried to create, change or delete a file.
+    bool has_changed_files(const std::string& program, supervisor::FileReach reach) const;
     /// Returns a sentence for each thing that the command has tried, and that needs real time.
     std::vector<std::string> obstacles() const;
     /// Returns a sentence for each address to which the command has sent UDP packets in vain.
@@ -56,6 +65,7 @@ private:
     /// The current time. The simulation can be behind it, but has no event before it.
     sim::Instant now_ = sim::Instant::origin();
     sim::Instant next_event_ = sim::Instant::never();
+    bool is_asleep_ = false;  // True if no program has run or had news since the last run().
     Mailbox mailbox_;
     std::unique_ptr<Machine> machine_;
     std::thread thread_;

@@ -86,6 +86,21 @@ sim::Result<ConnectCluster, LoadError> ConnectCluster::find(const AppPlan& app) 
     return found;
 }
 
+std::filesystem::path ConnectCluster::cache_folder() const {
+    namespace fs = std::filesystem;
+    real::NamedFiles files = distribution_.named_jars();
+    std::error_code error;
+    for (fs::recursive_directory_iterator
+             each(plugins_, fs::directory_options::follow_directory_symlink, error),
+         end;
+         !error && each != end; each.increment(error)) {
+        if (each->path().extension() == ".jar") files[each->path()] = each->path();
+    }
+    std::string inputs = real::stamp_of(files);
+    for (const Connector& each : connectors_) inputs += each.type;
+    return distribution_.derived / fmt::format("connect-{:.16}", real::sha256_in_hex(inputs));
+}
+
 sim::Result<std::vector<std::string>, std::string> ConnectCluster::prepare_worker(
     const ServicePlan& worker, const WorkerSetup& setup) const {
     WorkerSettings settings = worker.config;
@@ -108,11 +123,12 @@ sim::Result<std::vector<std::string>, std::string> ConnectCluster::prepare_worke
         return sim::Failure(fmt::format("cannot make {}: {}", link.string(), error.message()));
 
     const std::string seen = setup.seen_folder;
-    return real::java_command(
-        distribution_,
-        {"-Dlog4j.configuration=file:" + seen + "/log4j.properties",
-         "-Dlog4j2.configurationFile=" + seen + "/log4j2.properties",
-         "org.apache.kafka.connect.cli.ConnectDistributed", seen + "/worker.properties"});
+    std::vector<std::string> arguments = setup.java_options;
+    arguments.insert(arguments.end(), {"-Dlog4j.configuration=file:" + seen + "/log4j.properties",
+                                       "-Dlog4j2.configurationFile=" + seen + "/log4j2.properties",
+                                       "org.apache.kafka.connect.cli.ConnectDistributed",
+                                       seen + "/worker.properties"});
+    return real::java_command(distribution_, arguments);
 }
 
 }  // namespace assize::scenarios::serve

@@ -21,6 +21,7 @@ struct WorkerSetup {
     std::uint16_t own_port;
     std::uint16_t offered_port;  // The other workers reach it at this port of the relay.
     std::int64_t brokers;
+    std::vector<std::string> java_options;
 };
 
 /// The jars, the plugins and the connectors that the workers of Kafka Connect share.
@@ -33,6 +34,9 @@ public:
     static sim::Result<ConnectCluster, LoadError> find(const AppPlan& app);
 
     const std::vector<Connector>& connectors() const { return connectors_; }
+    /// Returns a folder in the cache, whose name changes with Java, the jars and the types of the
+    /// connectors.
+    std::filesystem::path cache_folder() const;
     /// Writes the files of a distributed worker, and returns the command that starts it.
     /// Fails: A file cannot be written.
     sim::Result<std::vector<std::string>, std::string> prepare_worker(

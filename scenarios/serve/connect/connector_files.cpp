@@ -45,7 +45,7 @@ sim::Result<Connector, std::string> read_connector(const std::filesystem::path& 
     const nlohmann::json name = named.value("name", nlohmann::json(file.stem().string()));
     if (!name.is_string()) return reject(R"("name" must be a string)");
     const nlohmann::json request{{"name", name}, {"config", config}};
-    return Connector{name, file,
+    return Connector{name, file, config.at("connector.class").dump(),
                      request.dump(-1, ' ', true, nlohmann::json::error_handler_t::replace)};
 }
 

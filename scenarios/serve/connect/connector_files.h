@@ -11,6 +11,7 @@ namespace assize::scenarios::serve {
 struct Connector {
     std::string name;
     std::string file;     // The path for messages.
+    std::string type;     // The value of connector.class, as JSON.
     std::string request;  // The body of POST /connectors.
 };
 

@@ -70,7 +70,9 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     };
     while (simulation.now() < limit && has_time()) {
         has_entered_ = false;
-        for (Input& input : options_.take_report(false)) enter(std::move(input));
+        if (!has_skipped_) {
+            for (Input& input : options_.take_report(false)) enter(std::move(input));
+        }
         for (Input& input : sockets_.take_inputs()) enter(std::move(input));
         if (!std::exchange(has_polled, true)) {
             for (Input& input : options_.poll()) enter(std::move(input));
@@ -98,6 +100,12 @@ void LiveSource::await_inputs(const Gateway& gateway, sim::Instant limit) {
     if (!options_.run_clients) {
         return sockets_.wait(gateway, mailbox_.descriptor(),
                              std::min(scaled_by(idle, 1 / pace_.speed), kCallMax));
+    }
+    const sim::Duration skipped = std::max(idle, 0_ns);
+    has_skipped_ = sockets_.is_quiet() && options_.skip_clients(skipped);
+    if (has_skipped_) {
+        origin_ = origin_ + skipped;
+        return;
     }
     sockets_.wait(gateway, mailbox_.descriptor(), idle, [this](auto descriptors, auto most) {
         const sim::Duration passed = options_.run_clients(descriptors, most);

@@ -52,6 +52,9 @@ struct LiveSourceOptions {
     /// If this is set, the clients run in virtual time. The simulation then keeps in step with
     /// their clock instead of the wall clock, and nothing depends on real time.
     RunClients run_clients = nullptr;
+    /// Lets a time pass and returns true, if the clients sleep all that time. It is set together
+    /// with `run_clients`, and saves the system calls of a turn.
+    std::function<bool(sim::Duration)> skip_clients = {};
     ServiceRelay* relay = nullptr;
 };
 
@@ -115,6 +118,7 @@ private:
     std::optional<sim::Instant> over_since_;
     std::uint64_t turns_ = 0;
     std::size_t connections_at_end_ = 0;
+    bool has_skipped_ = false;  // True if the clients slept during the last turn.
     bool has_entered_ = false;  // True if enter() was called in this turn.
     bool is_resetting_ = false;
     bool is_stopping_ = false;

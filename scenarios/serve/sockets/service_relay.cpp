@@ -67,6 +67,7 @@ void ServiceRelay::accept(std::uint8_t service, const std::function<std::uint8_t
     auto socket = port.offered.accept();
     const std::uint8_t program = socket ? copy_at(socket->get()) : 0;
     if (program == 0) return;
+    reached_.insert(service);
     Link& link =
         links_.emplace(++last_id_, Link{&port, ServiceCommands(port.protocol), is_task(program)})
             .first->second;

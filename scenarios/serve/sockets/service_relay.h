@@ -7,6 +7,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -41,6 +42,7 @@ public:
     std::vector<Input> on_ready(std::span<const pollfd> polled,
                                 const std::function<std::uint8_t(int)>& copy_at);
     void deliver(const std::vector<ServiceOutput>& outputs);
+    bool was_reached(std::uint8_t service) const { return reached_.contains(service); }
     void close_all() { links_.clear(); }
 
 private:
@@ -71,6 +73,7 @@ private:
 
     std::map<std::uint8_t, Port> ports_;  // By the index of the service.
     std::map<SocketId, Link> links_;
+    std::set<std::uint8_t> reached_;  // The services to which a program has connected.
     SocketId last_id_ = 0;
 };
 

@@ -70,7 +70,11 @@ void Sockets::wait(const Gateway& gateway, int other, sim::Duration timeout,
     if (run_clients) run_clients(polled, sim::Duration::nanoseconds(std::exchange(ns, 0)));
     polled.push_back({other, POLLIN, 0});
     const timespec limit{.tv_sec = ns / kNsPerSecond, .tv_nsec = ns % kNsPerSecond};
-    if (ppoll(polled.data(), polled.size(), &limit, nullptr) <= 0) return;
+    const int ready = ppoll(polled.data(), polled.size(), &limit, nullptr);
+    is_quiet_ = ready == 0 && !has_inputs && std::ranges::none_of(clients_, [](auto& each) {
+                    return each.second.socket.has_frame();
+                });
+    if (ready <= 0) return;
 
     auto result = polled.begin();
     for (auto& [id, client] : clients_) client.socket.on_ready(result++->revents);
@@ -195,8 +199,11 @@ void Sockets::deliver(Gateway& gateway) {
             ports_[i].reject();
         }
     }
-    if (relay_) relay_->deliver(gateway.services().take_outputs());
+    const std::vector<ServiceOutput> for_services = gateway.services().take_outputs();
+    if (!for_services.empty()) is_quiet_ = false;
+    if (relay_) relay_->deliver(for_services);
     for (Output& output : gateway.take_outputs()) {
+        is_quiet_ = false;
         const auto found = clients_.find(output.socket);
         if (found == clients_.end()) continue;
         ClientSocket& client = found->second.socket;

@@ -74,6 +74,8 @@ public:
     /// Returns true if no client is connected, and all inputs were taken.
     bool is_idle() const { return clients_.empty() && inputs_.empty(); }
     std::size_t connections() const { return clients_.size(); }
+    /// Returns true if the last wait() found nothing to do, and nothing was delivered since then.
+    bool is_quiet() const { return is_quiet_; }
 
 private:
     struct Client {
@@ -102,6 +104,7 @@ private:
     SessionSecrets secrets_;
     std::size_t clients_max_;
     std::map<SocketId, Client> clients_;
+    bool is_quiet_ = false;
     SocketId last_id_ = 0;
     std::vector<Input> inputs_;
 };

@@ -48,7 +48,9 @@ void end_process(Guest& guest, GuestProcess& process) {
     if (&process == &guest.processes.front()) {
         for (GuestProcess& other : guest.processes) end_process(guest, other);
     }
-    guest.supervisor.cpu_time += cpu_time_of(process.id);
+    const sim::Duration used = cpu_time_of(process.id);
+    guest.supervisor.cpu_time += used;
+    guest.usage.cpu_time += used;
     guest.supervisor.running.erase(process.id);
     syscall(SYS_pidfd_send_signal, process.pidfd.get(), SIGKILL, nullptr, 0);
     for (auto thread = process.threads.rbegin(); thread != process.threads.rend(); ++thread) {

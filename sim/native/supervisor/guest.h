@@ -104,6 +104,8 @@ struct Guest {
     /// treat as "never". A copy continues with the clock of its image.
     sim::Duration uptime = sim::Duration::seconds(1000);
 
+    ProgramUsage& usage = supervisor.usage[name];
+
     /// The processes in the order of their start. start_sandbox() creates the first one.
     std::list<GuestProcess> processes = {};
     sim::Condition changed = {};  // Notified at an exec, the end of a process, or a new timer.

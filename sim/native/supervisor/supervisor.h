@@ -45,6 +45,16 @@ struct SupervisorOptions {
     std::function<bool(sim::Duration cpu_time)> wants_to_stop = {};
 };
 
+/// The files that a program has tried to change. Devices do not count.
+enum class FileReach : std::uint8_t { kNone, kMounts, kMachine };
+
+/// The totals of all starts of one program.
+struct ProgramUsage {
+    sim::Duration cpu_time = sim::Duration::zero();  // Of the processes that have ended.
+    std::int64_t timeouts = 0;                       // The waits that ended at their deadlines.
+    FileReach changed_files = FileReach::kNone;
+};
+
 /// The state that the programs of one simulation share. While this object exists, the calling
 /// thread and the programs stay on one processor, because they only ever take turns.
 class Supervisor {
@@ -68,6 +78,7 @@ public:
     /// False if real time has influenced the run. `unsupported` then has the reason.
     bool is_repeatable = true;
     sim::Duration cpu_time = sim::Duration::zero();  // Of the processes that have ended.
+    std::map<std::string, ProgramUsage> usage;       // By the name of the program.
     std::set<pid_t> running;                         // The processes of all programs.
 
     /// Adds up the CPU time, and asks SupervisorOptions::wants_to_stop.

@@ -23,6 +23,7 @@
 #include "scenarios/search/hunt/app/session_faults.h"
 #include "scenarios/search/hunt/findings.h"
 #include "scenarios/search/hunt/systematic_source.h"
+#include "scenarios/serve/app/cost_words.h"
 #include "scenarios/serve/app/references.h"
 #include "sim/native/os/cores.h"
 
@@ -65,6 +66,7 @@ private:
         };
         Purpose purpose;
         std::uint64_t number;
+        bool may_skip_setup = false;
     };
     using Purpose = Job::Purpose;
     class Trials;
@@ -79,6 +81,9 @@ private:
     bool has_enough_kinds() const;
     void on_end_of_search(const Runner::Done& done);
     void add(std::uint64_t job, const Outcome& outcome);
+    void note_costs(const ProgramRun& session);
+    bool is_known(const Failure& failure) { return find_kind(result().kinds, failure) != nullptr; }
+    std::string saved_setup() const { return setup_folder_ ? *setup_folder_ / "setup" : ""; }
     void describe(std::size_t kind, const Shrunk& tried);
     void shrink(std::size_t kind, const Outcome& failed);
 
@@ -99,7 +104,10 @@ private:
     const HuntJobs jobs_{hunt_};
     const os::Stopwatch stopwatch_;
     std::vector<Job> started_;  // By the number that the job has in `pool_`.
-    Plan starting_;             // The plan of the last of these jobs.
+    /// It gets the databases after the setup. See SessionShortcuts::saved_setup.
+    const os::PrivateFolder setup_folder_ = os::make_private_folder().value_or(nullptr);
+    std::map<std::string, std::int64_t> cpu_ns_;  // Of the sessions of the search, by program.
+    Plan starting_;                               // The plan of the last of these jobs.
     SessionRunner pool_{options_.sessions, hunt_.of_run,
                         [this](std::uint64_t) { return session_of(starting_); }};
     Findings findings_{hunt_};
@@ -122,6 +130,8 @@ private:
     std::map<std::size_t, int> shrinks_;
     /// The sessions whose plans are running again without the errors that excuse them, by job.
     std::map<std::uint64_t, Outcome> excused_;
+    /// The failures whose plans are running again with the setup, by job.
+    std::map<std::uint64_t, Outcome> unconfirmed_;
     /// The sessions of HuntResult::examples, with the same keys.
     std::map<std::string, std::shared_ptr<ProgramRun>> examples_;
     /// The plan that the report shows for each kind of failure. The key is an index in
@@ -197,6 +207,7 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
                         "for each fault: {}",
                         result().kinds[kind].failure.property, tried.held_with_fewer));
     }
+    if (!cpu_ns_.empty()) result().sessions->notes.insert(serve::cpu_shares_in_words(cpu_ns_));
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;
     return std::move(result());
@@ -226,7 +237,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         references_ =
             serve::run_references(first_plan_, words, options_.sessions.command, is_exact_);
     }
-    start({Purpose::kSearch, jobs_.first_new_job()}, first_plan_);
+    start({Purpose::kSearch, jobs_.first_new_job(), true}, first_plan_);
     const auto done = pool_.take([this] { return has_to_stop(); });
     if (result().interrupted) return std::nullopt;
     if (!result().errors.empty()) return NoHunt{result().errors.front(), kCannotWriteStatus};
@@ -234,6 +245,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     const ProgramRun* first = outcome.program.get();
     if (auto rejection = rejection_of_first_session(outcome)) return rejection;
     first_ns_ = first->wall_ns;
+    note_costs(*first);
     if (!outcome.failures.empty()) {
         result().sessions->notes.insert("the first session failed, so no faults were added");
         add(jobs_.first_new_job(), outcome);
@@ -318,7 +330,7 @@ bool ApplicationHunt::start_next() {
             length.nanoseconds() > left_ns() - reserve)
             continue;
         started_cases_.insert(index);
-        start({Purpose::kSearch, next_++}, std::move(plan));
+        start({Purpose::kSearch, next_++, true}, std::move(plan));
         return true;
     }
     return false;
@@ -341,7 +353,7 @@ bool ApplicationHunt::list_recoveries() {
 }
 
 void ApplicationHunt::note_recovery(const Runner::Done& done) {
-    const auto [purpose, number] = started_[done.job];
+    const auto [purpose, number, may_skip_setup] = started_[done.job];
     const bool is_listing = purpose == Purpose::kListing;
     if ((!is_listing && jobs_.is_replay(number)) || !result().systematic->lacks_second_faults)
         return;
@@ -363,6 +375,17 @@ void ApplicationHunt::on_end_of_search(const Runner::Done& done) {
     const Job job = started_[done.job];
     if (job.purpose == Purpose::kListing) return;
     const Outcome& outcome = done.outcome;
+    note_costs(*outcome.program);
+    // A failure is reported from a session that has run the setup, as the user's session will.
+    if (std::error_code ignored; job.may_skip_setup && !outcome.failures.empty() &&
+                                 !is_known(outcome.failures.front()) &&
+                                 std::filesystem::exists(saved_setup(), ignored)) {
+        ++result().repeated;
+        unconfirmed_[job.number] = outcome;
+        return start({job.purpose, job.number}, outcome.program->plan);
+    }
+    if (const auto first = unconfirmed_.extract(job.number); first && outcome.failures.empty())
+        return add(job.number, first.mapped());
     if (const auto first = excused_.extract(job.number)) {
         ++result().repeated;
         return add(job.number, outcome.failures.empty() ? first.mapped() : outcome);
@@ -374,7 +397,16 @@ void ApplicationHunt::on_end_of_search(const Runner::Done& done) {
         effective, [&](std::size_t i) { return !may_stop_application(effective.faults[i]); });
     if (plan.faults.empty()) return add(job.number, outcome);
     excused_[job.number] = outcome;
-    start(job, std::move(plan));
+    start({job.purpose, job.number}, std::move(plan));
+}
+
+void ApplicationHunt::note_costs(const ProgramRun& session) {
+    if (!session.summary) return;
+    for (const reports::ProgramCost& each : session.summary->stats.programs) {
+        if (cpu_ns_[each.name] == 0 && each.is_restless())
+            result().sessions->notes.insert(serve::restless_in_words(each));
+        cpu_ns_[each.name] += each.cpu_ns;
+    }
 }
 
 void ApplicationHunt::add(std::uint64_t job, const Outcome& outcome) {
@@ -521,7 +553,8 @@ SessionRunner::Session ApplicationHunt::session_of(Plan plan) const {
     // A plan of the corpus may have another input.
     const bool is_comparable =
         plan.producers == first_plan_.producers && plan.app == first_plan_.app;
-    return {std::move(plan), std::min(limit_ns, left_ns()), is_comparable ? references_ : ""};
+    return {std::move(plan), std::min(limit_ns, left_ns()), is_comparable ? references_ : "",
+            started_.back().may_skip_setup ? saved_setup() : ""};
 }
 
 bool ApplicationHunt::has_to_stop() {

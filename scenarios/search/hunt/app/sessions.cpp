@@ -144,6 +144,7 @@ sim::Result<ProgramRunner::Command, std::string> SessionRunner::command_of(Sessi
         TRY(os::write_whole_file(session->out / "references.json", wanted.references));
         words.push_back("--references=" + (session->out / "references.json").string());
     }
+    if (!wanted.saved_setup.empty()) words.push_back("--saved-setup=" + wanted.saved_setup);
     words.insert(words.end(),
                  {file.string(), "--quiet", "--port", "0", "--out", session->out.string(), "--"});
     words.insert(words.end(), options_.command.begin(), options_.command.end());

@@ -33,6 +33,7 @@ public:
         /// The result of run_references() for the plan's input. If it is empty, the session finds
         /// them itself.
         std::string references;
+        std::string saved_setup;  // See SessionShortcuts::saved_setup.
     };
     SessionRunner(Options options, AttemptLimits limits,
                   const std::function<Session(std::uint64_t job)>& make_session);

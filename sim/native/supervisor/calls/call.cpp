@@ -117,7 +117,8 @@ bool Call::has_signal(std::int64_t mask) {
 
 Waited Call::wait(sim::Deadline deadline, const std::function<bool()>& is_ready,
                   std::int64_t mask) {
-    if (deadline.instant() > fiber.now()) {
+    const bool is_poll = deadline.instant() <= fiber.now();
+    if (!is_poll) {
         thread.idle_calls = 0;
     } else {
         const auto nap = sim::Duration::microseconds(1 << std::min(thread.idle_calls++, 20));
@@ -130,6 +131,7 @@ Waited Call::wait(sim::Deadline deadline, const std::function<bool()>& is_ready,
             return Waited::kReady;
         }
         if (has_signal(mask)) return Waited::kInterrupted;
+        guest.usage.timeouts += is_over && !is_poll ? 1 : 0;
         if (is_over) return Waited::kTimedOut;
         thread.spins = 0;
     }

@@ -89,9 +89,25 @@ bool lists_processors(std::string_view path) {
     return sim::contains(kLists, path);
 }
 
+/// A relative path counts as a file of the machine.
+void note_change(const Call& call, std::string_view path) {
+    if (path.starts_with("/dev/")) return;
+    const bool is_mounted = path.starts_with(std::string(kMountFolder) + "/");
+    FileReach& reach = call.guest.usage.changed_files;
+    reach = std::max(reach, is_mounted ? FileReach::kMounts : FileReach::kMachine);
+}
+
+/// Wraps the handler of a call that changes the path in the argument `name`.
+template <std::size_t name, auto handler>
+CallResult changing(Call& call) {
+    note_change(call, call.memory.read_text(call[name]));
+    return handler(call);
+}
+
 /// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
 CallResult open_file(Call& call, std::size_t name, std::int64_t flags) {
     call.written = call.memory.read_text(call[name]);
+    if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY) note_change(call, call.written);
     // Without this table, Java cannot tell how much space a folder has.
     if (call.written == "/proc/mounts") return call.execute({{name, address_of_mount_table()}});
     if (lists_processors(call.written) && call.guest.sandbox.texts.contains(kListOfProcessors))
@@ -228,13 +244,16 @@ std::vector<CallRow> file_calls() {
         {2, "open", [](C c) { return open_file(c, 0, c[1]); }},
         {257, "openat", [](C c) { return open_file(c, 1, c[2]); }},
         {85, "creat", [](C c) { return open_file(c, 0, O_CREAT | O_TRUNC); }},
-        {83, "mkdir", [](C c) { return make_folder(c, path_in(c, 0)); }},
-        {258, "mkdirat", [](C c) { return make_folder(c, path_at(c, 1)); }},
-        {87, "unlink", [](C c) { return remove_entry(c, path_in(c, 0), false); }},
-        {84, "rmdir", [](C c) { return remove_entry(c, path_in(c, 0), true); }},
-        {263, "unlinkat", [](C c) { return remove_entry(c, path_at(c, 1), c.as_int(2) != 0); }},
-        {82, "rename", [](C c) { return rename_entry(c, path_in(c, 0), path_in(c, 1)); }},
-        {264, "renameat", [](C c) { return rename_entry(c, path_at(c, 1), path_at(c, 3)); }},
+        {83, "mkdir", changing<0, [](C c) { return make_folder(c, path_in(c, 0)); }>},
+        {258, "mkdirat", changing<1, [](C c) { return make_folder(c, path_at(c, 1)); }>},
+        {87, "unlink", changing<0, [](C c) { return remove_entry(c, path_in(c, 0), false); }>},
+        {84, "rmdir", changing<0, [](C c) { return remove_entry(c, path_in(c, 0), true); }>},
+        {263, "unlinkat",
+         changing<1, [](C c) { return remove_entry(c, path_at(c, 1), c.as_int(2) != 0); }>},
+        {82, "rename",
+         changing<0, [](C c) { return rename_entry(c, path_in(c, 0), path_in(c, 1)); }>},
+        {264, "renameat",
+         changing<1, [](C c) { return rename_entry(c, path_at(c, 1), path_at(c, 3)); }>},
         {77, "ftruncate", truncate_file},
         {74, "fsync", sync_file},
         {75, "fdatasync", sync_file},
@@ -247,7 +266,8 @@ std::vector<CallRow> file_calls() {
         {88, "symlink", [](C c) { return reject_on_disk(c, path_in(c, 1).has_value()); }},
         {265, "linkat", [](C c) { return reject_on_disk(c, path_at(c, 3).has_value()); }},
         {266, "symlinkat", [](C c) { return reject_on_disk(c, path_at(c, 2).has_value()); }},
-        {316, "renameat2", [](C c) { return reject_on_disk(c, path_at(c, 1) || path_at(c, 3)); }},
+        {316, "renameat2",
+         changing<1, [](C c) { return reject_on_disk(c, path_at(c, 1) || path_at(c, 3)); }>},
         {285, "fallocate", [](C c) { return reject_on_disk(c, !!OpenFile(c, c[0]).simulated); }},
         {162, "sync", sync_everything},
         {306, "syncfs", sync_everything},

@@ -27,6 +27,10 @@ CallResult give(Call& call, std::size_t argument, const Value& value, std::int64
 
 // A program gets here only if it does not use the vDSO, or if it keeps reading the clock in a loop.
 CallResult give_clock(Call& call) {
+    // Such a loop often waits for the rest of a millisecond, which many short naps make expensive.
+    constexpr int kCallsBeforeLongNap = 8;
+    if (call.guest.supervisor.options.slows_spinning)
+        call.thread.idle_calls = std::max(call.thread.idle_calls, kCallsBeforeLongNap);
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
     return give(call, 1, to_timespec(call.clock(call.as_int(0))));
 }

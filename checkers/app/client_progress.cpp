@@ -182,6 +182,16 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     keep_few(verdict.witness);
 }
 
+void ClientProgress::on_failed_part(const std::string& part, const std::string& reason,
+                                    sim::EventId event) {
+    PropertyVerdict& verdict = failed_part_.emplace();
+    verdict.summary = fmt::format("{} has failed: {}", part, reason);
+    verdict.expected = "a task that keeps running";
+    verdict.observed = "it has stopped, and nothing starts it again";
+    verdict.responsible = {Party::kApplication, "it has reported the failure itself"};
+    verdict.witness = {{event, "it fails"}};
+}
+
 Findings ClientProgress::findings(Guaranteed guaranteed) const {
     const Guarantee guarantee{guaranteed, guaranteed == Guaranteed::kYes
                                               ? "[app] timeout limits the time without progress"
@@ -194,7 +204,10 @@ Findings ClientProgress::findings(Guaranteed guaranteed) const {
     description.guaranteed = guaranteed;
     const std::vector<Waiting>& cases = stuck_.empty() ? doubtful_ : stuck_;
     if (!cases.empty()) describe(cases.front(), description);
-    if (!stuck_.empty() || lacks_) {
+    if (failed_part_) {
+        found.exposure["failed_tasks"] = 1;
+        found.violations = {client_error(*failed_part_, guarantee, 1)};
+    } else if (!stuck_.empty() || lacks_) {
         if (cases.empty()) description.responsible = UnfinishedWork().responsible;
         if (cases.empty() && !clients_.empty()) description.responsible->client = *clients_.begin();
         std::set<std::string> names;

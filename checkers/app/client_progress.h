@@ -100,6 +100,9 @@ public:
     /// Records that the whole application is stuck. `lacks` describes the unfinished work.
     void give_up(std::string lacks) { lacks_ = std::move(lacks); }
 
+    /// Records that a part of the application has reported its own failure, at `event`.
+    void on_failed_part(const std::string& part, const std::string& reason, sim::EventId event);
+
     /// Returns the findings of app.progress. `guaranteed` says whether the scenario requires
     /// progress.
     Findings findings(Guaranteed guaranteed) const;
@@ -145,6 +148,7 @@ private:
     std::vector<Waiting> stuck_;
     std::vector<Waiting> doubtful_;
     std::optional<std::string> lacks_;
+    std::optional<PropertyVerdict> failed_part_;
 };
 
 }  // namespace assize::checkers::app

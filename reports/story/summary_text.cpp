@@ -201,8 +201,8 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
     for (const checkers::ResultSummary& each : verdict.results) {
         if (!each.table.empty()) {
-            summaries.push_back({fmt::format("{} {} {} ({})", each.of,
-                                             each.differing == 0 ? "agrees with" : "differs from",
+            summaries.push_back({fmt::format("the rows in {} {} {} ({})", each.of,
+                                             each.differing == 0 ? "agree with" : "differ from",
                                              each.table, count_of(each.records, "row")),
                                  each.examples});
             continue;

@@ -43,7 +43,14 @@ std::vector<std::string> listings_of(const AppPlan& app) {
 
 std::vector<std::string> options_of_server(const ServicePlan& service) {
     std::vector<std::string> all;
-    for (const auto& [key, value] : service.config) all.push_back("--" + key + "=" + value);
+    for (const auto& [key, value] : service.config) {
+        // MariaDB would take "true" for a file name in an option such as --log-bin.
+        const bool is_flag =
+            service.kind == ServiceKind::kMariaDb && (value == "true" || value == "false");
+        all.push_back(!is_flag          ? "--" + key + "=" + value
+                      : value == "true" ? "--" + key
+                                        : "--skip-" + key);
+    }
     return all;
 }
 

@@ -166,8 +166,10 @@ void SessionFrontend::on_event(const sim::Event& event) {
     }
     if (const auto* end = event.as<model::AppEnded>()) {
         const bool has_started = !stages_ || stages_->test_began_at();
-        say_now(fmt::format("The application {}",
-                            has_started ? words_of_end(end->reason) : "will not be started"));
+        say_now(fmt::format("The application {}", !has_started ? "will not be started"
+                                                  : clients_->evidence().connect().failure()
+                                                      ? "has a failed task"
+                                                      : words_of_end(end->reason)));
     }
     // The gateway subscribed before this object, so rejected() already includes this event.
     if (clients_->rejected().is_latest(event.id)) {

@@ -37,12 +37,8 @@ constexpr std::pair<std::string_view, std::string_view> kSumsOfReleases[] = {
 };
 
 std::optional<std::filesystem::path> program_in_path(std::string_view name) {
-    const char* path = std::getenv("PATH");
-    for (const std::string_view folder : model::config::Words(path ? path : "", ':')) {
-        const std::filesystem::path program = std::filesystem::path(folder) / name;
-        if (access(program.c_str(), X_OK) == 0) return std::filesystem::absolute(program);
-    }
-    return std::nullopt;
+    const auto found = os::programs_in(os::search_path(), name);
+    return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
 /// Returns a Distribution in which only the fields about Java are set.

@@ -235,9 +235,10 @@ void AppEvidence::on_connect_batch(const ObservedBatch& batch,
     for (const model::wire::Record& record : *records) {
         if (batch.partition.topic == kConnectConfigs) {
             connect_.on_config(record);
-        } else if (const auto* failure = connect_.on_status(record, batch.copy)) {
-            process_.simulation().emit(model::ConnectorFailed{failure->what, failure->reason},
-                                       {.changed = sim::Changed::kYes});
+        } else if (auto* failure = connect_.on_status(record, batch.copy)) {
+            failure->event =
+                process_.simulation().emit(model::ConnectorFailed{failure->what, failure->reason},
+                                           {.changed = sim::Changed::kYes});
         }
     }
 }

@@ -109,8 +109,6 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
 
 std::string lack_of_app(const RealClients& clients) {
     constexpr std::size_t kMaxNamed = 3;
-    if (const auto* failure = clients.evidence().connect().failure())
-        return fmt::format("{} has failed: {}", failure->what, failure->reason);
     const Plan& plan = clients.world().plan();
     const ClusterObservation& cluster = clients.observation();
     AppPosition position = position_of_app(clients, cluster.status);

@@ -5,9 +5,7 @@
 #include <unistd.h>
 
 #include <array>
-#include <cstdlib>
 
-#include "model/config/words.h"
 #include "reports/words/quoting.h"
 #include "sim/native/os/input_file.h"
 #include "sim/native/os/listening_port.h"
@@ -50,12 +48,8 @@ sim::Result<void, std::string> install_mariadb(const std::filesystem::path& into
 
 sim::Result<std::filesystem::path, std::string> find_mariadb() {
     // The PATH of an ordinary user does not have the folders of servers.
-    const char* path = std::getenv("PATH");
-    const std::string folders = fmt::format("{}:/usr/sbin:/usr/libexec", path ? path : "");
-    for (const std::string_view each : model::config::Words(folders, ':')) {
-        auto server = std::filesystem::path(each) / "mariadbd";
-        if (server.is_absolute() && access(server.c_str(), X_OK) == 0) return server;
-    }
+    const auto found = os::programs_in(os::search_path() + ":/usr/sbin:/usr/libexec", "mariadbd");
+    if (!found.empty()) return found.front();
     return sim::Failure(
         std::string("MariaDB is not installed; run `sudo apt-get install mariadb-server-core "
                     "mariadb-client-core`, or add the folder of mariadbd to PATH"));

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/config/words.h"
 #include "reports/words/quoting.h"
 #include "sim/native/os/input_file.h"
 
@@ -88,22 +87,17 @@ sim::Result<void, std::string> create_database(const Folder& programs, const Fol
 }  // namespace
 
 sim::Result<std::filesystem::path, std::string> find_postgres() {
-    std::vector<Folder> folders;
     const char* chosen = std::getenv("ASSIZE_POSTGRES_BIN");
-    const char* path = chosen ? chosen : std::getenv("PATH");
-    for (const std::string_view each : model::config::Words(path ? path : "", ':'))
-        folders.emplace_back(each);
+    std::string folders = chosen ? chosen : os::search_path();
     // Debian and Red Hat install the server outside PATH.
-    for (int release = 40; !chosen && release >= 11; --release) {
-        folders.emplace_back(fmt::format("/usr/lib/postgresql/{}/bin", release));
-        folders.emplace_back(fmt::format("/usr/pgsql-{}/bin", release));
-    }
+    for (int release = 40; !chosen && release >= 11; --release)
+        folders += fmt::format(":/usr/lib/postgresql/{0}/bin:/usr/pgsql-{0}/bin", release);
     std::optional<Folder> closed;
-    for (const Folder& each : folders) {
+    for (const Folder& each : os::programs_in(folders, "postgres")) {
         // A folder of PATH may have only links to some of the programs.
         std::error_code error;
-        const Folder own = std::filesystem::canonical(each / "postgres", error).parent_path();
-        if (!each.is_absolute() || error || !has_postgres(own)) continue;
+        const Folder own = std::filesystem::canonical(each, error).parent_path();
+        if (error || !has_postgres(own)) continue;
         if (is_open_to_user(own)) return own;
         closed = own;
     }

@@ -207,7 +207,7 @@ void Programs::publish_postgres(const Database& database, std::uint16_t port) {
                       {"PGDATABASE", "postgres"},
                       {"PSQLRC", "/dev/null"}});
     // On Debian, the psql in PATH is a script that needs several times as long as psql itself.
-    if (const char* path = std::getenv("PATH"))
+    if (const std::string path = os::search_path(); !path.empty())
         path_of_tasks_ = fmt::format("{}:{}", database.server().parent_path().string(), path);
     // An inherited variable could lead a client of PostgreSQL to another server.
     shared_.hidden_variables = inherited_variables();

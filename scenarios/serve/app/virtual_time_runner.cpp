@@ -31,6 +31,14 @@ constexpr std::int64_t kFreeCallsOfCommand = 20'000;
 constexpr int kProcessIdsOfStart = 100;
 constexpr int kRangesOfProcessIds = 300;
 
+/// The machine that the programs see. Servers divide by its number of cores, and size their caches.
+constexpr const char* kOneProcessor =
+    "processor\t: 0\nmodel name\t: Simulated\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\n"
+    "siblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\nflags\t\t:\n\n";
+constexpr const char* kEightGibibytes =
+    "MemTotal: 8388608 kB\nMemFree: 8388608 kB\nMemAvailable: 8388608 kB\nBuffers: 0 kB\n"
+    "Cached: 0 kB\nSwapTotal: 0 kB\nSwapFree: 0 kB\n";
+
 /// The command does not inherit the variables that start with these texts. They differ between
 /// sessions or shells, and even the length of a variable changes the addresses in a program.
 constexpr std::array kChangingVariables{"ASSIZE_URL=", "ASSIZE_TOKEN=", "_=",       "OLDPWD=",
@@ -52,6 +60,8 @@ std::vector<std::string> environment_of_program(const ProgramSpec& spec) {
         {"PYTHONUNBUFFERED", "1"},
         // The next session would read the cache instead of compiling the source again.
         {"PYTHONDONTWRITEBYTECODE", "1"},
+        // Otherwise a thread of .NET waits for a debugger by opening a named pipe.
+        {"DOTNET_EnableDiagnostics", "0"},
         // The C library then sends its DNS queries with a call that the supervisor reads.
         {"RES_OPTIONS", "single-request"}};
     all.insert(spec.environment.begin(), spec.environment.end());
@@ -167,7 +177,9 @@ sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy,
         .home_of_user = home ? home : "/",
         .standard_output = spec.standard_output,
         .moved_port = spec.moved_port,
-        .texts = {{supervisor::kListOfProcessors, "0\n"}},
+        .texts = {{supervisor::kListOfProcessors, "0\n"},
+                  {supervisor::kDescriptionOfProcessors, kOneProcessor},
+                  {supervisor::kDescriptionOfMemory, kEightGibibytes}},
         .shown_program = program_of(spec.words)};
     if (!spec.own_folder.empty()) started.sandbox.mounts["service"] = spec.own_folder;
     started.result.reset();

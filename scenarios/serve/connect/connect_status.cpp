@@ -1,8 +1,7 @@
 #include "scenarios/serve/connect/connect_status.h"
 
 #include <fmt/format.h>
-
-#include <algorithm>
+#include <re2/re2.h>
 
 #include "scenarios/serve/app/error_lines.h"
 #include "scenarios/serve/app/record_identity.h"
@@ -28,7 +27,10 @@ std::string reason_in_trace(std::string_view trace) {
     };
     const std::size_t cause = trace.rfind(kCause);
     if (cause == trace.npos) return line_at(0);
-    return fmt::format("{} (caused by {})", line_at(0), line_at(cause + kCause.size()));
+    static const RE2 kPackage(R"(^([a-z]\w*\.)+)");
+    std::string last = line_at(cause + kCause.size());
+    RE2::Replace(&last, kPackage, "");
+    return fmt::format("{} (caused by {})", line_at(0), last);
 }
 
 std::string subject_of_key(std::string_view key) {
@@ -52,8 +54,8 @@ void ConnectStatus::on_config(const model::wire::Record& record) {
     }
 }
 
-const ConnectStatus::Failure* ConnectStatus::on_status(const model::wire::Record& record,
-                                                       std::int32_t worker) {
+ConnectStatus::Failure* ConnectStatus::on_status(const model::wire::Record& record,
+                                                 std::int32_t worker) {
     const std::string key = part_of(record, {IdentityPlan::Part::kKey}).value_or("");
     if (!key.starts_with(kTaskKey) && !key.starts_with(kConnectorKey)) return nullptr;
     const std::string state = field_of(record, "state");

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "model/wire/record.h"
+#include "sim/trace.h"
 
 namespace assize::scenarios::serve {
 
@@ -26,11 +27,12 @@ public:
         std::string what;
         std::string reason;
         std::int32_t worker;  // See Input::copy.
+        sim::EventId event{0};
     };
 
     void on_config(const model::wire::Record& record);
     /// Returns the failure that the record reports, or null.
-    const Failure* on_status(const model::wire::Record& record, std::int32_t worker);
+    Failure* on_status(const model::wire::Record& record, std::int32_t worker);
     /// Forgets the failures of the worker, because its tasks will be started again.
     void on_worker_ended(std::int32_t worker);
 

@@ -133,8 +133,8 @@ void Gateway::apply(const Input& input) {
         case Input::Kind::kEndFault:
         case Input::Kind::kStop:
         case Input::Kind::kReport:
+        case Input::Kind::kOnlyWatching:
         case Input::Kind::kHeal: return obey_(input);
-        case Input::Kind::kOnlyWatching: return;
         case Input::Kind::kTestBegan:
             counts_services_ = world_.plan().app && world_.plan().app->copies == 0;
             return;

@@ -29,6 +29,7 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr sim::Duration kObserveEvery = sim::Duration::milliseconds(500);
+constexpr sim::Duration kObserveWhileWatching = sim::Duration::seconds(3);
 
 }  // namespace
 
@@ -110,7 +111,8 @@ void RealClients::run_until(sim::Instant limit) {
     ended_ = limit;
     if (application_ && !application_->end()) note_calm(limit);
     note_topics();
-    if (limit - observed_at_ >= kObserveEvery || !is_open()) {
+    const bool is_idle = is_only_watching_ && !application_->end() && !faults_->has_active_fault();
+    if (limit - observed_at_ >= (is_idle ? kObserveWhileWatching : kObserveEvery) || !is_open()) {
         observed_at_ = limit;
         observe_activity();
         if (world_->plan().on) note_polled_settings();
@@ -156,6 +158,10 @@ void RealClients::obey(const Input& command) {
                                                      sim::Duration::milliseconds(command.socket),
                                                      command.detail == 1 ? kRuns : kNone);
     }
+    if (command.kind == Input::Kind::kOnlyWatching) {
+        is_only_watching_ = application_ != nullptr;
+        return;
+    }
     if (command.kind == Input::Kind::kCommandEnded)
         return evidence_->on_command_ended(CommandOutcome::of(command));
     if (command.kind == Input::Kind::kReferences)
@@ -166,6 +172,10 @@ void RealClients::obey(const Input& command) {
         if (application_) application_->apply(command);
         if (!application_ || !application_->end()) return;
         if (application_->end()->reason != model::AppEnd::kNoProgress) return;
+        if (const auto* failure = evidence_->connect().failure()) {
+            return recorder_->activity().progress().on_failed_part(failure->what, failure->reason,
+                                                                   failure->event);
+        }
         return recorder_->activity().progress().give_up(lack_of_app(*this));
     }
     if (command.kind == Input::Kind::kReport) {
@@ -374,6 +384,8 @@ void RealClients::add_activity(checkers::OutsideEvidence& outside) const {
         world_->plan().app ? checkers::Guaranteed::kYes : checkers::Guaranteed::kNo;
     recorder_->activity().add_to(outside, guaranteed, setup_->cluster.transaction_max_timeout);
     outside.clients->began = began_;
+    std::erase_if(outside.clients->groups,
+                  [](const auto& each) { return each.group == kConnectGroup; });
     outside.clients->ended = ended();
     outside.clients->ids = recorder_->processes().changed_ids();
     const bool limits_waits = std::ranges::any_of(setup_->limits, [](const auto& each) {
@@ -416,7 +428,8 @@ void RealClients::report(RunResult& result) const {
     }
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());
-    if (requests() == 0 && world_->plan().real_clients != RealClientsRole::kBeside)
+    if (requests() == 0 && recorder_->producers().empty() &&
+        world_->plan().real_clients != RealClientsRole::kBeside)
         result.notes.emplace_back("no client sent a request to a broker");
     if (gateway_->dropped() == 0) return;
     result.notes.push_back(

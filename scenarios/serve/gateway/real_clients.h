@@ -127,6 +127,7 @@ private:
     mutable std::optional<ClusterObservation> observation_;
     /// The time of the last call of ClientActivity::observe().
     sim::Instant observed_at_ = sim::Instant::origin();
+    bool is_only_watching_ = false;  // See Input::Kind::kOnlyWatching.
     std::int64_t disturbances_ = 0;  // The number of faults and inputs so far.
     sim::Instant disturbed_at_ = sim::Instant::origin();
     sim::Duration calm_for_ = sim::Duration::zero();

@@ -199,6 +199,21 @@ std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
     return finished;
 }
 
+std::vector<std::filesystem::path> programs_in(std::string_view folders, std::string_view name) {
+    std::vector<std::filesystem::path> found;
+    for (std::size_t begin = 0, end = 0; end != folders.npos; begin = end + 1) {
+        end = folders.find(':', begin);
+        const auto program = std::filesystem::path(folders.substr(begin, end - begin)) / name;
+        if (program.is_absolute() && access(program.c_str(), X_OK) == 0) found.push_back(program);
+    }
+    return found;
+}
+
+std::string search_path() {
+    const char* path = std::getenv("PATH");
+    return path ? path : "";
+}
+
 void become(const std::vector<std::string>& command) {
     execvp(command.front().c_str(), arguments_of(command).data());
 }

@@ -2,9 +2,11 @@
 
 #include <sys/types.h>
 
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/non_copyable.h"
@@ -22,6 +24,12 @@ struct Finished {
 int shell_status_of(int status);
 /// Returns the null-terminated argument array for exec. The array points into `command`.
 std::vector<char*> arguments_of(const std::vector<std::string>& command);
+
+/// Returns the absolute paths of the programs with this name in `folders`, which have the form of
+/// PATH. Relative folders are skipped, because a scenario's folder could then supply the program.
+std::vector<std::filesystem::path> programs_in(std::string_view folders, std::string_view name);
+/// Returns the value of PATH, or an empty string.
+std::string search_path();
 
 enum class StandardError { kShared, kDropped };
 

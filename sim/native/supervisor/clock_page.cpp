@@ -22,10 +22,9 @@ constexpr std::int64_t kAuxSignalStack = 51, kBytesOfSignalStack = 0x3000;
 
 struct ClockPage {
     std::array<timespec, 8> readings;  // By the id of the clock.
-    std::int32_t reads_left = 2000;
+    std::int32_t reads_left = 0;
     char null_device[12] = "/dev/null";
     char mount_table[16] = "/srv/.mounts";
-    char list_of_processors[12] = "/srv/.cpus";
 };
 static_assert(kClockPage + std::int64_t{sizeof(ClockPage)} <= kSpareMemory &&
               kSpareMemory + kBytesOfSpareMemory == kOwnVdso);
@@ -76,10 +75,6 @@ std::int64_t address_of_null_device() {
 
 std::int64_t address_of_mount_table() {
     return kClockPage + std::int64_t{offsetof(ClockPage, mount_table)};
-}
-
-std::int64_t address_of_list_of_processors() {
-    return kClockPage + std::int64_t{offsetof(ClockPage, list_of_processors)};
 }
 
 timespec to_timespec(sim::Duration time) {
@@ -137,8 +132,9 @@ sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
     return {};
 }
 
-void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime) {
-    ClockPage page{};
+void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime,
+                       std::int32_t reads) {
+    ClockPage page{.readings = {}, .reads_left = reads};
     int clock = 0;
     for (timespec& reading : page.readings)
         reading = to_timespec(read_clock(fiber, clock++, uptime));

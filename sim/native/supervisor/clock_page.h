@@ -23,8 +23,6 @@ inline constexpr std::int64_t kSpareMemory = 0x100100, kBytesOfSpareMemory = 0xf
 std::int64_t address_of_null_device();
 /// The same for the path of the sandbox's fixed replacement of /proc/mounts.
 std::int64_t address_of_mount_table();
-/// Returns the address of the path at which the sandbox has kListOfProcessors.
-std::int64_t address_of_list_of_processors();
 
 timespec to_timespec(sim::Duration time);
 
@@ -40,6 +38,7 @@ sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random);
 
 /// Writes the current time to the clock page. It stands still until the next call. A thread that
 /// reads it very often makes a real system call, so a loop that watches the clock still ends.
-void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime);
+void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime,
+                       std::int32_t reads);
 
 }  // namespace assize::supervisor

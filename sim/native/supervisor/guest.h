@@ -26,6 +26,9 @@ namespace assize::supervisor {
 
 struct GuestProcess;
 
+/// See ThreadLoop::reads_of_clock().
+inline constexpr std::int64_t kClockCallsOfCalibration = 200;
+
 struct Thread {
     Thread(Tracee traced, GuestProcess& owner, const std::string& name, sim::Random own_random)
         : tracee(traced), process(owner), number(name), label(name), random(own_random) {}
@@ -47,6 +50,7 @@ struct Thread {
     int idle_calls = 0;
     /// The number of polls since the thread last waited, or transferred more than a wake-up.
     int spins = 0;
+    std::int64_t clock_calls = 0;  // The number of its readings of a clock that have stopped it.
 };
 
 struct FutexWaiter {

@@ -17,8 +17,11 @@ namespace assize::supervisor {
 inline constexpr const char* kMountFolder = "/srv";
 inline constexpr const char* kMovedAddress = "127.0.0.2";  // See Sandbox::moved_port.
 inline constexpr const char* kImageInSandbox = "/srv/.image";
-/// If Sandbox::texts has this name, that text replaces the lists of processors in /sys.
+/// If Sandbox::texts has these names, their texts replace the lists of processors in /sys,
+/// /proc/cpuinfo and /proc/meminfo.
 inline constexpr const char* kListOfProcessors = ".cpus";
+inline constexpr const char* kDescriptionOfProcessors = ".cpuinfo";
+inline constexpr const char* kDescriptionOfMemory = ".meminfo";
 
 /// The processor that a program sees, if can_hide_processor() is true.
 enum class Processor : bool {

@@ -44,6 +44,7 @@ public:
     void run();
 
 private:
+    std::int32_t reads_of_clock() const;
     void spend_time(std::int64_t call);
     void on_call();
     void on_child(Stop stop);
@@ -77,7 +78,7 @@ void ThreadLoop::run() {
         // Time must also pass for a thread that only takes signals or creates threads.
         if (++stops_since_call_ % kStopsWithoutTime == 0) on_busy();
         if (!std::exchange(has_current_clock_, false) && thread_.process.runs_program)
-            update_clock_page(tracee_, fiber_, guest_.uptime);
+            update_clock_page(tracee_, fiber_, guest_.uptime, reads_of_clock());
         if (const int error = tracee_.take_error()) return on_failed_access(error);
         os::InstructionTraps::set(thread_.process.traps);
         switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
@@ -97,6 +98,15 @@ void ThreadLoop::run() {
             case Stop::kNew: break;
         }
     }
+}
+
+/// Returns the number of readings after which a thread that makes no system call sees time pass.
+/// Some runtimes calibrate themselves with a loop that they double until it takes some time. That
+/// must be so after a few readings. The number is even, so that the next one ends an interval.
+std::int32_t ThreadLoop::reads_of_clock() const {
+    constexpr std::int32_t kUsualReads = 2000, kFewReads = 16;
+    const bool may_calibrate = thread_.clock_calls < kClockCallsOfCalibration;
+    return guest_.supervisor.options.slows_spinning && may_calibrate ? kFewReads : kUsualReads;
 }
 
 void ThreadLoop::spend_time(std::int64_t call) {

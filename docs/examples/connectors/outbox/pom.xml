@@ -7,6 +7,8 @@
   <properties>
     <outputDirectory>plugins</outputDirectory>
     <includeScope>runtime</includeScope>
+    <!-- The worker has these libraries, and a second copy of Jackson would conflict with its own. -->
+    <excludeGroupIds>org.apache.kafka,com.fasterxml.jackson.core</excludeGroupIds>
   </properties>
   <dependencies>
     <dependency>

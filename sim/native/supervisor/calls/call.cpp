@@ -157,7 +157,7 @@ Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::
 }
 
 bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
-    if ((fcntl(copy.get(), F_GETFL) & O_NONBLOCK) != 0) return true;
+    if (!is_blocking(copy)) return true;
     timeval limit{};
     socklen_t size = sizeof limit;
     getsockopt(copy.get(), SOL_SOCKET, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO, &limit, &size);
@@ -174,6 +174,19 @@ CallRow row_of_call(std::int64_t number) {
     const LinuxCall* known = sim::lookup(linux_calls(), number);
     if (!known) return {static_cast<int>(number), "unknown", pretend_missing};
     return {static_cast<int>(number), known->name, known->is_optional ? note_probe : reject_call};
+}
+
+bool is_blocking(const os::OwnedDescriptor& file) {
+    return (fcntl(file.get(), F_GETFL) & O_NONBLOCK) == 0;
+}
+
+std::int64_t without_blocking(const os::OwnedDescriptor& file,
+                              const std::function<std::int64_t()>& action) {
+    const int flags = fcntl(file.get(), F_GETFL);
+    fcntl(file.get(), F_SETFL, flags | O_NONBLOCK);
+    const std::int64_t result = action();
+    fcntl(file.get(), F_SETFL, flags);
+    return result;
 }
 
 CallResult pretend_missing(Call&) {

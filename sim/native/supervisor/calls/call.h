@@ -99,6 +99,11 @@ std::vector<CallRow> signal_calls();
 /// Returns the row of a call. A call without a handler gets one that makes it fail.
 CallRow row_of_call(std::int64_t number);
 
+bool is_blocking(const os::OwnedDescriptor& file);
+/// Calls `action` while the file is not blocking, and returns its result.
+std::int64_t without_blocking(const os::OwnedDescriptor& file,
+                              const std::function<std::int64_t()>& action);
+
 /// Makes a call fail with ENOSYS. Programs probe for such a call, and do without it.
 CallResult pretend_missing(Call& call);
 /// Reports the call by name, and makes it fail with ENOSYS.

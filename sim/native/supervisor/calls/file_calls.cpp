@@ -82,11 +82,17 @@ bool reveals_machine(std::string_view path) {
     return path.starts_with("/proc/") || path.starts_with("/sys/");
 }
 
-bool lists_processors(std::string_view path) {
+/// Returns the name in Sandbox::texts that can replace a file of the machine, or an empty string.
+std::string stand_in_for(std::string_view path) {
+    if (path == "/proc/cpuinfo") return kDescriptionOfProcessors;
+    if (path == "/proc/meminfo") return kDescriptionOfMemory;
     constexpr std::string_view kLists[] = {"/sys/devices/system/cpu/online",
                                            "/sys/devices/system/cpu/possible",
                                            "/sys/devices/system/cpu/present"};
-    return sim::contains(kLists, path);
+    // Other files list the processors that share a cache, a core or a memory node.
+    const bool is_of_part = path.starts_with("/sys/devices/system/") &&
+                            (path.ends_with("_list") || path.ends_with("/cpulist"));
+    return is_of_part || sim::contains(kLists, path) ? kListOfProcessors : "";
 }
 
 /// A relative path counts as a file of the machine.
@@ -110,8 +116,11 @@ CallResult open_file(Call& call, std::size_t name, std::int64_t flags) {
     if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != O_RDONLY) note_change(call, call.written);
     // Without this table, Java cannot tell how much space a folder has.
     if (call.written == "/proc/mounts") return call.execute({{name, address_of_mount_table()}});
-    if (lists_processors(call.written) && call.guest.sandbox.texts.contains(kListOfProcessors))
-        return call.execute({{name, address_of_list_of_processors()}});
+    if (const std::string text = stand_in_for(call.written);
+        call.guest.sandbox.texts.contains(text)) {
+        call.memory.write_bytes(kSpareMemory, fmt::format("{}/{}{}", kMountFolder, text, '\0'));
+        return call.execute({{name, kSpareMemory}});
+    }
     // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
     // collection starts.
     if (reveals_machine(call.written)) return call.execute({{name, address_of_null_device()}});

@@ -29,7 +29,8 @@ CallResult give(Call& call, std::size_t argument, const Value& value, std::int64
 CallResult give_clock(Call& call) {
     // Such a loop often waits for the rest of a millisecond, which many short naps make expensive.
     constexpr int kCallsBeforeLongNap = 8;
-    if (call.guest.supervisor.options.slows_spinning)
+    if (++call.thread.clock_calls > kClockCallsOfCalibration &&
+        call.guest.supervisor.options.slows_spinning)
         call.thread.idle_calls = std::max(call.thread.idle_calls, kCallsBeforeLongNap);
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
     return give(call, 1, to_timespec(call.clock(call.as_int(0))));

@@ -147,11 +147,9 @@ CallResult connect_to_file(Call& call) {
         label_connection(call.guest, socket);
     }
     // The supervisor itself must not block if the listener's queue is full.
-    const int flags = fcntl(socket.get(), F_GETFL);
-    fcntl(socket.get(), F_SETFL, flags | O_NONBLOCK);
-    const int error = os::connect_socket(socket, file, port);
-    fcntl(socket.get(), F_SETFL, flags);
-    if (error == 0) return (flags & O_NONBLOCK) != 0 ? -EINPROGRESS : 0;
+    const std::int64_t error =
+        without_blocking(socket, [&] { return os::connect_socket(socket, file, port); });
+    if (error == 0) return is_blocking(socket) ? 0 : -EINPROGRESS;
     return error == ENOENT || error == EAGAIN ? -ECONNREFUSED : -error;
 }
 

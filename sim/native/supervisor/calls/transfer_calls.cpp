@@ -60,19 +60,6 @@ bool can_block(const OpenFile& file, const Transfer& transfer) {
            (transfer.flags & MSG_DONTWAIT) == 0;
 }
 
-bool is_blocking(const OpenFile& file) {
-    return (fcntl(file.copy.get(), F_GETFL) & O_NONBLOCK) == 0;
-}
-
-template <class Action>
-std::int64_t without_blocking(const OpenFile& file, Action action) {
-    const int flags = fcntl(file.copy.get(), F_GETFL);
-    fcntl(file.copy.get(), F_SETFL, flags | O_NONBLOCK);
-    const std::int64_t result = action();
-    fcntl(file.copy.get(), F_SETFL, flags);
-    return result;
-}
-
 /// Waits in the middle of a transfer. Returns false after a signal, a timeout or an error.
 bool can_go_on(Call& call, const OpenFile& file, short events) {
     pollfd state{file.copy.get(), events, 0};
@@ -123,7 +110,7 @@ CallResult receive(Call& call, std::size_t index, std::vector<Buffer> (*buffers_
     int type = 0;
     socklen_t size = sizeof type;
     getsockopt(file.copy.get(), SOL_SOCKET, SO_TYPE, &type, &size);
-    if (type != SOCK_STREAM || !is_blocking(file)) return kExecute;
+    if (type != SOCK_STREAM || !is_blocking(file.copy)) return kExecute;
     std::int64_t done = call.execute({{index, flags & ~MSG_WAITALL}}), end = 0;
     if (done <= 0) return done;
     std::array<char, 16 * 1024> bytes{};
@@ -153,13 +140,13 @@ Transfer transfer_with_flags(const Call& call) {
 /// Linux ends a blocking write only when all bytes are written, so the supervisor adds the rest.
 /// Departs: sendfile() returns as soon as the pipe or socket is full, as it does after a signal.
 CallResult write_to_stream(Call& call, const OpenFile& file) {
-    if (!is_blocking(file)) return kExecute;
+    if (!is_blocking(file.copy)) return kExecute;
     if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
-    std::int64_t done = without_blocking(file, [&] { return call.execute(); });
+    std::int64_t done = without_blocking(file.copy, [&] { return call.execute(); });
     if (done == -EAGAIN) return call.repeat();
     while (done > 0 && done < std::ssize(call.written) && can_go_on(call, file, POLLOUT)) {
         const auto rest = std::string_view(call.written).substr(static_cast<std::size_t>(done));
-        const std::int64_t more = without_blocking(file, [&] {
+        const std::int64_t more = without_blocking(file.copy, [&] {
             return S_ISSOCK(file.status.st_mode)
                        ? send(file.copy.get(), rest.data(), rest.size(), MSG_NOSIGNAL)
                        : write(file.copy.get(), rest.data(), rest.size());

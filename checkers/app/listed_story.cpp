@@ -76,7 +76,7 @@ std::string why_not_sent(const Case& lost, const DeliveryRule& delivery, const T
                                                : "it was sent, but no log has it as committed";
     if (during.empty()) return cause;
     cause += ". During the run, " + during;
-    if (!delivery.from_listing || delivery.to_listing) return cause;
+    if (!delivery.from_listing || delivery.to_listing || traffic.setup.has_connectors) return cause;
     return cause +
            ". A write to a service and a send are not atomic: store the record in the same "
            "transaction, and send it from there (a transactional outbox)";

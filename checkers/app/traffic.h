@@ -80,7 +80,8 @@ struct AppSetup {
     std::vector<AgreementRule> agreements = {};
     /// The results of the runs without faults. The list is empty in such a run itself.
     std::vector<ObservedResults> references = {};
-    std::string check = {};  // The scenario's check in backticks, or an empty string.
+    bool has_connectors = false;  // True if the application includes Kafka Connect.
+    std::string check = {};       // The scenario's check in backticks, or an empty string.
     sim::Duration usual_within = sim::Duration::zero();  // The default of DeliveryRule::within.
     /// The time from the last fault or input until the session stopped the application. It is not
     /// set if the application has exited by itself, and so can repeat nothing.

@@ -34,6 +34,7 @@ nav:
       - Continuous integration: guides/ci.md
       - Testing an application: guides/applications.md
       - Testing a service: guides/services.md
+      - Testing connectors: guides/connectors.md
       - Running real Kafka: guides/real-kafka.md
       - Security: guides/security.md
       - ZooKeeper: guides/zookeeper.md

@@ -443,8 +443,11 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
     std::optional<InterruptGuard> interrupt_guard(std::in_place);
     auto references = references_for(plan, options, common);
     if (!references) return print_error(ExitCode::kBadInput, references.error());
+    const auto say = [&](const std::string& step) {
+        if (!common.quiet) fmt::print(stderr, "assize: {}\n", step);
+    };
     const auto programs = serve::Programs::make(plan, options.command, open.sockets,
-                                                {options.new_archive, options.saved_setup});
+                                                {options.new_archive, options.saved_setup, say});
     if (!programs) return print_error_lines(programs.error().code, programs.error().why);
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "the session was interrupted before its start");

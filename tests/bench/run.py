@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Measures the speed of Assize itself (docs/internals/benchmarks.md).
 
-The benchmarks commands, hunt, scale and virtual have further options: ./assize bench hunt --help
+The benchmarks commands, hunt, scale, systems and virtual have further options, as
+./assize bench hunt --help shows.
 """
 
 import argparse
@@ -13,7 +14,7 @@ from pathlib import Path
 USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 COMPILED = ["kernel", "cluster", "checkers", "timeline", "serve", "audit", "proxy", "kafka",
             "systematic"]
-SCRIPTS = ["commands", "hunt", "scale", "service", "virtual"]
+SCRIPTS = ["commands", "hunt", "scale", "service", "systems", "virtual"]
 
 
 def fail(code: int, message: str):

@@ -5,6 +5,28 @@
 
 namespace assize::scenarios {
 
+namespace {
+
+/// Only Assize itself uses these options.
+void add_options_of_child_sessions(Command& command, ServeOptions& options) {
+    command.flag("--as-reference", options.is_reference, "Only find the results of [[app.result]]")
+        ->group(kHiddenOptions);
+    command
+        .option("--references", "FILE", options.references,
+                "The results of the runs without faults")
+        ->group(kHiddenOptions);
+    command
+        .option("--archive-classes", "FILE", options.new_archive,
+                "Write the archive of Kafka Connect's classes")
+        ->group(kHiddenOptions);
+    command
+        .option("--saved-setup", "FOLDER", options.saved_setup,
+                "The databases after the setup of an earlier session")
+        ->group(kHiddenOptions);
+}
+
+}  // namespace
+
 void add_serve(Command& command) {
     auto& options = command.define(
         "serve", run_serve, "Start a simulated cluster that real Kafka clients can connect to");
@@ -58,20 +80,7 @@ void add_serve(Command& command) {
     command.flag("--traffic", options.traffic,
                  "Also run the simulated clients of the scenario, until the session ends");
     add_allow_commands(command);
-    command.flag("--as-reference", options.is_reference, "Only find the results of [[app.result]]")
-        ->group(kHiddenOptions);
-    command
-        .option("--references", "FILE", options.references,
-                "The results of the runs without faults")
-        ->group(kHiddenOptions);
-    command
-        .option("--archive-classes", "FILE", options.new_archive,
-                "Write the archive of Kafka Connect's classes")
-        ->group(kHiddenOptions);
-    command
-        .option("--saved-setup", "FOLDER", options.saved_setup,
-                "The databases after the setup of an earlier session")
-        ->group(kHiddenOptions);
+    add_options_of_child_sessions(command, options);
     add_plan_options(command, options);
     add_limits(command, options.limits);
     add_time_limit(command, "--max-cpu", options.limits.cpu,

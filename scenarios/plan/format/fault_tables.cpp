@@ -131,7 +131,12 @@ void validate_message_of_app(ParseContext& context, const Value& value) {
                                    value.has("event") ? "'request' or 'response'" : "'event'"));
     }
     if (value.has("event")) return;
-    context.validate_later(value.location, validate_target, kAppTarget);
+    const bool has_sender = value.has("by");
+    context.validate_later(value.location, [has_sender](const Scenario& scenario) -> std::string {
+        if (!scenario.app || scenario.app->copies > 0)
+            return validate_target(Target(kAppTarget), scenario);
+        return has_sender ? "" : R"(without COMMAND, name the client, as in by = "connect")";
+    });
 }
 
 }  // namespace

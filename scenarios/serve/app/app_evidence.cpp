@@ -128,6 +128,7 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     for (const auto& [topic, part] : plan_->identity)
         setup_.identities[topic] = identity_in_words(part);
     setup_.start_offsets = plan_->offsets;
+    setup_.has_connectors = first_worker_of(*plan_) != nullptr;
     setup_.timeout = plan_->timeout;
     if (plan_->check) setup_.check = command_in_words(*plan_->check);
     for (const ResultPlan& each : plan_->results) {

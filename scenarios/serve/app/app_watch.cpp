@@ -101,11 +101,7 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
                       .is_starting = is_starting,
                       .has_repeated = has_repeated_outputs(clients_, position, listings_, seeded_),
                       .wait_for_outputs = owed};
-    if (std::exchange(last_state_, state) != state) state_since_ = now;
-    next_look_ =
-        now + std::clamp((now - std::max(state_since_, output_at_.value_or(state_since_))) / 10,
-                         kShortestBetweenLooks,
-                         is_only_watching_ ? kLongestWhileWatching : kLongestBetweenLooks);
+    plan_next_look(state);
     const sim::Duration pause = std::clamp((now - (is_disturbed ? state_since_ : changed_at_)) / 2,
                                            kShortestBetweenListings, kLongestBetweenListings);
     wants_listings_ = owed && has_all_input && position.has_fetched && are_services_ready &&
@@ -114,6 +110,15 @@ std::optional<Input> AppWatch::look(bool are_services_ready) {
     return end_by_state(state, !is_done      ? kQuietBeforeFirstCommit
                                : has_commits ? kQuietAfterCommits
                                              : kQuietWithoutCommits);
+}
+
+void AppWatch::plan_next_look(const State& state) {
+    const sim::Instant now = clients_.world().simulation().now();
+    if (std::exchange(last_state_, state) != state) state_since_ = now;
+    next_look_ =
+        now + std::clamp((now - std::max(state_since_, output_at_.value_or(state_since_))) / 10,
+                         kShortestBetweenLooks,
+                         is_only_watching_ ? kLongestWhileWatching : kLongestBetweenLooks);
 }
 
 /// Kafka Connect does not start a failed task again, so a longer wait would change nothing.

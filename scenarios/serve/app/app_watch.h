@@ -46,6 +46,7 @@ private:
 
         bool operator==(const State&) const = default;
     };
+    void plan_next_look(const State& state);
     bool has_lasting_failure(bool is_disturbed);
     /// `quiet` is the least time without output after which the application has caught up.
     std::optional<Input> end_by_state(const State& state, sim::Duration quiet);

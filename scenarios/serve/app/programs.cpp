@@ -101,7 +101,7 @@ sim::Result<std::unique_ptr<Programs>, LoadError> Programs::make(const Plan& pla
     made->brokers_ = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
     if (first_worker_of(made->app_)) made->connect_ = TRY(ConnectCluster::find(made->app_));
     if (made->connect_ && sockets && shortcuts.new_archive.empty())
-        made->archive_ = archive_of_classes(*made->connect_, plan, command);
+        made->archive_ = archive_of_classes(*made->connect_, plan, command, shortcuts.progress);
     if (sockets) made->saved_setup_ = SavedSetup(shortcuts.saved_setup);
     made->shortcuts_ = std::move(shortcuts);
     made->command_ = std::move(command);
@@ -289,8 +289,9 @@ void Programs::copy_databases() {
 }
 
 bool Programs::may_be_killed(std::uint8_t program) const {
-    return is_service(program) && app_.services.at(program - kFirstService).kind &&
-           !stop_within(program);
+    if (!is_service(program)) return false;
+    const ServicePlan& plan = app_.services.at(program - kFirstService);
+    return plan.stop_within ? plan.stop_within == sim::Duration::zero() : plan.kind.has_value();
 }
 
 std::optional<sim::Duration> Programs::stop_within(std::uint8_t program) const {

@@ -39,6 +39,7 @@ struct SessionShortcuts {
     /// If this folder exists, it has the databases after the setup, which then does not run again.
     /// Otherwise the session creates it, if the setup has had no other effect.
     std::string saved_setup = {};
+    real::Progress progress = {};  // It announces the session that prepares such a file.
 };
 
 /// Describes the real programs of a session, and owns the folders and the relay of its services.
@@ -73,8 +74,8 @@ public:
     bool is_listening(std::uint8_t service);
     /// Returns true if the application listens on the port of AppPlan::ready, or has no such port.
     bool is_app_listening() const;
-    /// Returns true for a server with a `kind`, whose orderly end at the end of a session would
-    /// only cost time.
+    /// Returns true if the end of a session kills the service without SIGTERM. That is the default
+    /// for a server with a `kind`, whose orderly end would only cost time.
     bool may_be_killed(std::uint8_t program) const;
     std::optional<sim::Duration> stop_within(std::uint8_t program) const;
     /// Returns null if the session has no worker of Kafka Connect.

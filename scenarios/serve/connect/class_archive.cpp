@@ -24,8 +24,10 @@ Plan plan_for_archive(Plan plan) {
 }  // namespace
 
 std::filesystem::path archive_of_classes(const ConnectCluster& connect, const Plan& plan,
-                                         const std::vector<std::string>& command) {
+                                         const std::vector<std::string>& command,
+                                         const real::Progress& progress) {
     const auto fill = [&](const std::filesystem::path& part) -> sim::Result<void, std::string> {
+        if (progress) progress("running the scenario once, to store the classes of its plugins");
         CalmSession session;
         TRY(session.start(
             plan_for_archive(plan),

@@ -13,6 +13,7 @@ namespace assize::scenarios::serve {
 /// the cache has that archive, a session in virtual time without faults writes it first. Returns an
 /// empty path if that session fails, because the caller's session will report the same failure.
 std::filesystem::path archive_of_classes(const ConnectCluster& connect, const Plan& plan,
-                                         const std::vector<std::string>& command);
+                                         const std::vector<std::string>& command,
+                                         const real::Progress& progress);
 
 }  // namespace assize::scenarios::serve

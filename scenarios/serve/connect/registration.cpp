@@ -38,8 +38,12 @@ std::string error_in_response(std::string_view response) {
 
 sim::Result<bool, std::string> Registration::advance(const ConnectStatus& status, sim::Duration now,
                                                      sim::Duration timeout) {
-    if (const auto* failure = status.failure())
-        return sim::Failure(fmt::format("{} has failed: {}", failure->what, failure->reason));
+    if (const auto* failure = status.failure()) {
+        const bool lacks_class = failure->reason.contains("NoClassDefFoundError: org/apache/kafka");
+        return sim::Failure(
+            fmt::format("{} has failed: {}{}", failure->what, failure->reason,
+                        lacks_class ? "; the plugin may need another 'release'" : ""));
+    }
     if (const auto response = take_response()) {
         last_error_ = error_in_response(*response);
         if (response->starts_with("HTTP/1.1 400"))

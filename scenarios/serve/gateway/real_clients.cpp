@@ -371,6 +371,12 @@ void RealClients::add_bypassed_services(checkers::OutsideEvidence& outside) cons
         for (const std::string& target : fault.targets) {
             const ServicePlan* service = find_service(world_->plan().app, target);
             if (!service || !service->has_port() || gateway_->services().was_used(target)) continue;
+            // The fault may concern the requests that the service itself sends.
+            const auto program = static_cast<std::int32_t>(
+                kFirstService + (service - world_->plan().app->services.data()));
+            if (recorder_->activity().programs_with_steps().contains(program) &&
+                std::ranges::none_of(fault.targets, is_name_of_copy))
+                continue;
             return outside.unknowns.push_back(fmt::format(
                 "a network fault names the service {}, but the application never connected to it "
                 "at the port in {}",

@@ -23,6 +23,8 @@ constexpr std::int64_t kAuxSignalStack = 51, kBytesOfSignalStack = 0x3000;
 struct ClockPage {
     std::array<timespec, 8> readings;  // By the id of the clock.
     std::int32_t reads_left = 0;
+    std::int32_t date_reads_left = 0;  // For gettimeofday().
+    timeval date = {};
     char null_device[12] = "/dev/null";
     char mount_table[16] = "/srv/.mounts";
 };
@@ -43,9 +45,21 @@ constexpr unsigned char kClockGettime[] = {
     0x31, 0xc0, 0xc3,                          // xor    %eax, %eax; ret
     0xb8, 0xe4, 0x00, 0x00, 0x00,              // call: mov $228, %eax
     0x0f, 0x05, 0xc3};                         // syscall; ret
+// int gettimeofday(timeval* result, void* ignored).
+constexpr unsigned char kGettimeofday[] = {
+    0x48, 0x85, 0xff,                          // test   %rdi, %rdi
+    0x74, 0x17,                                // je     call
+    0xff, 0x0c, 0x25, 0x84, 0x00, 0x10, 0x00,  // decl   date_reads_left
+    0x78, 0x0e,                                // js     call
+    0x0f, 0x10, 0x04, 0x25, 0x88, 0x00, 0x10, 0x00,  // movups date, %xmm0
+    0x0f, 0x11, 0x07,                          // movups %xmm0, (%rdi)
+    0x31, 0xc0, 0xc3,                          // xor    %eax, %eax; ret
+    0xb8, 0x60, 0x00, 0x00, 0x00,              // call: mov $96, %eax
+    0x0f, 0x05, 0xc3};                         // syscall; ret
 // clang-format on
+static_assert(offsetof(ClockPage, date_reads_left) == 0x84 && offsetof(ClockPage, date) == 0x88);
 
-/// Returns a copy of this process's vDSO whose only function is kClockGettime. For the other
+/// Returns a copy of this process's vDSO with only the two functions above. For the other
 /// functions, programs fall back to system calls.
 std::string make_vdso() {
     const auto* own = reinterpret_cast<const Elf64_Ehdr*>(getauxval(AT_SYSINFO_EHDR));
@@ -53,6 +67,7 @@ std::string make_vdso() {
     const std::size_t size = own->e_shoff + own->e_shnum * sizeof(Elf64_Shdr);
     std::string image(reinterpret_cast<const char*>(own), size);
     image.append(reinterpret_cast<const char*>(kClockGettime), sizeof kClockGettime);
+    image.append(reinterpret_cast<const char*>(kGettimeofday), sizeof kGettimeofday);
     const std::span sections(reinterpret_cast<Elf64_Shdr*>(&image[own->e_shoff]), own->e_shnum);
     for (const Elf64_Shdr& section : sections) {
         if (section.sh_type != SHT_DYNSYM) continue;
@@ -60,8 +75,9 @@ std::string make_vdso() {
                                            section.sh_size / sizeof(Elf64_Sym))) {
             const std::string_view name =
                 &image[sections[section.sh_link].sh_offset + symbol.st_name];
-            if (!name.ends_with("clock_gettime")) symbol.st_name = 0;
-            symbol.st_value = size;
+            const bool gives_date = name.ends_with("gettimeofday");
+            if (!gives_date && !name.ends_with("clock_gettime")) symbol.st_name = 0;
+            symbol.st_value = gives_date ? size + sizeof kClockGettime : size;
         }
     }
     return image;
@@ -133,11 +149,13 @@ sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random) {
 }
 
 void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime,
-                       std::int32_t reads) {
-    ClockPage page{.readings = {}, .reads_left = reads};
+                       FreeReads reads) {
+    ClockPage page{.readings = {}, .reads_left = reads.of_clocks, .date_reads_left = reads.of_date};
     int clock = 0;
     for (timespec& reading : page.readings)
         reading = to_timespec(read_clock(fiber, clock++, uptime));
+    page.date = {page.readings[CLOCK_REALTIME].tv_sec,
+                 page.readings[CLOCK_REALTIME].tv_nsec / 1000};
     tracee.write(kClockPage, page);
 }
 

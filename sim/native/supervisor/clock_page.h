@@ -36,9 +36,15 @@ sim::Duration read_clock(const sim::Fiber& fiber, int clock, sim::Duration uptim
 /// Requires: The last stop was Stop::kExec.
 sim::Result<void, int> install_clock_page(Tracee& tracee, sim::Random& random);
 
+/// The numbers of calls of clock_gettime() and of gettimeofday() that need no system call.
+struct FreeReads {
+    std::int32_t of_clocks;
+    std::int32_t of_date;
+};
+
 /// Writes the current time to the clock page. It stands still until the next call. A thread that
 /// reads it very often makes a real system call, so a loop that watches the clock still ends.
 void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber, sim::Duration uptime,
-                       std::int32_t reads);
+                       FreeReads reads);
 
 }  // namespace assize::supervisor

@@ -44,7 +44,7 @@ public:
     void run();
 
 private:
-    std::int32_t reads_of_clock() const;
+    FreeReads reads_of_clock() const;
     void spend_time(std::int64_t call);
     void on_call();
     void on_child(Stop stop);
@@ -103,10 +103,10 @@ void ThreadLoop::run() {
 /// Returns the number of readings after which a thread that makes no system call sees time pass.
 /// Some runtimes calibrate themselves with a loop that they double until it takes some time. That
 /// must be so after a few readings. The number is even, so that the next one ends an interval.
-std::int32_t ThreadLoop::reads_of_clock() const {
+FreeReads ThreadLoop::reads_of_clock() const {
     constexpr std::int32_t kUsualReads = 2000, kFewReads = 16;
-    const bool may_calibrate = thread_.clock_calls < kClockCallsOfCalibration;
-    return guest_.supervisor.options.slows_spinning && may_calibrate ? kFewReads : kUsualReads;
+    if (!guest_.supervisor.options.slows_spinning) return {kUsualReads, 0};
+    return {thread_.clock_calls < kClockCallsOfCalibration ? kFewReads : kUsualReads, kUsualReads};
 }
 
 void ThreadLoop::spend_time(std::int64_t call) {

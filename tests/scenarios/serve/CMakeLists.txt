@@ -21,6 +21,8 @@ assize_script_test(serve_virtual_time SCRIPT virtual_time_test.py LABEL serve AR
                    SLOW "*.test_a_hunt_prints_*")
 assize_script_test(serve_systems SCRIPT systems_test.py LABEL serve ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "Slow*")
+assize_script_test(serve_whole_systems SCRIPT whole_systems_test.py LABEL serve ARGUMENTS
+                   $<TARGET_FILE:assize>)
 assize_script_test(serve_services SCRIPT services_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>
                    SLOW "*.test_a_hunt_finds_*"

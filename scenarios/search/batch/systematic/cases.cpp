@@ -58,7 +58,7 @@ Plan with_room_for_faults(Plan plan, sim::Duration phase) {
 
 struct FaultCases::RankedCase {
     FaultCase made;
-    bool repeats_class;
+    bool is_late;        // False for the first fault of each class of steps, and for common faults.
     std::size_t sample;  // The index in StepSamples::steps.
     std::size_t place;   // The index among the faults of the step.
 
@@ -66,9 +66,8 @@ struct FaultCases::RankedCase {
     /// and requests need different runs (see can_branch()).
     auto key() const {
         const auto* time = std::get_if<AtTime>(&made.fault.plan.begins);
-        return std::tuple(repeats_class, sample, is_housekeeping(made.step), made.after,
-                          made.fault.tests, place,
-                          made.fault.victim.empty() && made.step.type == StepType::kResponse,
+        return std::tuple(is_late, sample, is_housekeeping(made.step), made.after, made.fault.tests,
+                          place, made.fault.victim.empty() && made.step.type == StepType::kResponse,
                           time ? time->at : 0_s);
     }
 };
@@ -98,10 +97,10 @@ void FaultCases::rank(const StepSamples& samples, std::optional<std::size_t> aft
         std::size_t place = 0;
         for (StepFault& fault : faults_of_step(samples.kind, step, rules_)) {
             if (sample > 0 && fault.is_only_for_middle) continue;
-            into.push_back({{samples.kind, step.at, std::move(fault), after},
-                            sample + place > 0,
-                            sample,
-                            place});
+            const bool is_early =
+                sample + place == 0 || (fault.is_common && !is_housekeeping(samples.kind));
+            into.push_back(
+                {{samples.kind, step.at, std::move(fault), after}, !is_early, sample, place});
             ++place;
         }
     }

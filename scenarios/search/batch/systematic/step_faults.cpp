@@ -139,7 +139,8 @@ private:
         }
         // An application may never send the message, and its session would wait for the fault.
         const auto lasts = is_for_app_ ? std::optional(rules_.silence * 2) : std::nullopt;
-        add("lost message", {message, start_for_message(), lasts}, of_server_);
+        add("lost message", {message, start_for_message(), lasts}, of_server_).is_common =
+            has_service_;
         if (rules_.has_late_requests || !is_request_ || has_service_) {
             fault::Message late = message;
             late.fate = kDelay;
@@ -160,7 +161,8 @@ private:
     void add_statuses(fault::Message message) {
         constexpr std::int32_t kServiceUnavailable = 503;
         message.status = kServiceUnavailable;
-        add("HTTP error", {message, start_for_message(), rules_.silence * 2}, of_server_);
+        add("HTTP error", {message, start_for_message(), rules_.silence * 2}, of_server_)
+            .is_common = true;
         if (!is_request_) return;
         message.count.reset();
         add("series of HTTP errors", {message, start_for_message(), rules_.silence}, of_server_)

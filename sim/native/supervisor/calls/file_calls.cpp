@@ -97,7 +97,7 @@ std::string stand_in_for(std::string_view path) {
 
 /// A relative path counts as a file of the machine.
 void note_change(const Call& call, std::string_view path) {
-    if (path.starts_with("/dev/")) return;
+    if (path.starts_with("/dev/") && !path.starts_with("/dev/shm/")) return;
     const bool is_mounted = path.starts_with(std::string(kMountFolder) + "/");
     FileReach& reach = call.guest.usage.changed_files;
     reach = std::max(reach, is_mounted ? FileReach::kMounts : FileReach::kMachine);

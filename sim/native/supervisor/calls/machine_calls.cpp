@@ -26,14 +26,23 @@ CallResult give(Call& call, std::size_t argument, const Value& value, std::int64
 }
 
 // A program gets here only if it does not use the vDSO, or if it keeps reading the clock in a loop.
-CallResult give_clock(Call& call) {
+void let_clock_advance(Call& call) {
     // Such a loop often waits for the rest of a millisecond, which many short naps make expensive.
     constexpr int kCallsBeforeLongNap = 8;
     if (++call.thread.clock_calls > kClockCallsOfCalibration &&
         call.guest.supervisor.options.slows_spinning)
         call.thread.idle_calls = std::max(call.thread.idle_calls, kCallsBeforeLongNap);
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
+}
+
+CallResult give_clock(Call& call) {
+    let_clock_advance(call);
     return give(call, 1, to_timespec(call.clock(call.as_int(0))));
+}
+
+CallResult give_date(Call& call) {
+    if (call.guest.supervisor.options.slows_spinning) let_clock_advance(call);
+    return give(call, 0, read_timeval(call, CLOCK_REALTIME));
 }
 
 CallResult give_seconds(Call& call) {
@@ -79,8 +88,7 @@ CallResult give_random_bytes(Call& call, std::int64_t address, std::int64_t size
 std::vector<CallRow> machine_calls() {
     return {
         {228, "clock_gettime", give_clock},
-        {96, "gettimeofday",
-         [](Call& call) { return give(call, 0, read_timeval(call, CLOCK_REALTIME)); }},
+        {96, "gettimeofday", give_date},
         {201, "time", give_seconds},
         {98, "getrusage", give_usage},
         {100, "times", give_ticks},

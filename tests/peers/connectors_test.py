@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""Kafka Connect with Debezium's outbox and its JDBC sink (docs/guides/connectors.md).
+
+    connectors_test.py PROGRAM
+"""
+
+import json
+import subprocess
+import unittest
+
+from maven_project import copy_project, maven
+from serving import PROGRAM, ROOT, ServeTest
+
+EXAMPLES = ROOT / "docs/examples/connectors"
+
+
+class Connectors(ServeTest):
+    def fetch(self, source, *options: str):
+        self.project = self.folder / source.name
+        if not self.project.exists():
+            copy_project(source, self.folder)
+        maven(self.project, *options)
+
+    def run_assize(self, exit_code: int, *arguments: str, clock=("--virtual-time",)) -> str:
+        done = subprocess.run(
+            [PROGRAM, *arguments, "scenario.toml", "--allow-commands", "--allow-jars", "plugins",
+             *clock], cwd=self.project, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+            text=True, check=False)
+        self.assertEqual(done.returncode, exit_code, done.stdout)
+        return " ".join(done.stdout.split())
+
+    def with_settings(self, file: str, **settings: str) -> str:
+        connector = json.loads((self.project / file).read_text())
+        connector["config"] |= {key.replace("_", "."): value for key, value in settings.items()}
+        (self.project / "changed.json").write_text(json.dumps(connector))
+        return "--set=app.service.1.connectors=changed.json"
+
+    def test_the_outbox_loses_rows_in_a_failover_only_if_it_tolerates_errors(self):
+        self.fetch(EXAMPLES / "outbox")
+        crash = '--set=fault=[{crash="leader(outbox.event.order-0)",at="3s",for="15s"}]'
+        self.assertIn("30 records from", self.run_assize(0, "serve", crash))
+        lossy = self.run_assize(1, "serve", crash, "--set=app.service.1.connectors=lossy.json")
+        self.assertIn("DATA LOST", lossy)
+
+    def test_a_second_worker_takes_over_the_task_of_a_crashed_one(self):
+        self.fetch(EXAMPLES / "outbox")
+        scenario = self.project / "scenario.toml"
+        scenario.write_text(scenario.read_text().replace(
+            '"outbox.json" },', '"outbox.json" }, { name = "second", kind = "connect" },'))
+        crashes = ('--set=fault=[{crash="connect",at="3s",for="40s"},'
+                   '{crash="second",at="60s",for="1s"}]')
+        self.assertRegex(self.run_assize(0, "serve", crashes), "30 records from .* more than once")
+
+    def test_a_connector_that_the_worker_rejects_is_named(self):
+        self.fetch(EXAMPLES / "outbox")
+        unknown = self.with_settings("outbox.json", connector_class="org.example.Missing")
+        self.assertRegex(self.run_assize(69, "serve", unknown),
+                         "changed.json: .*org.example.Missing.*check 'plugins'")
+
+    def test_the_sink_agrees_with_its_topic_unless_its_task_fails_in_an_outage(self):
+        self.fetch(EXAMPLES / "jdbc_sink")
+        outage = '--set=fault=[{crash="db",at="4s",for="60s"}]'
+        self.assertIn("The rows in orders agree with", self.run_assize(0, "serve", outage))
+        few = self.with_settings("orders.json", flush_max_retries="5")
+        self.assertIn("STUCK: task 0 of the connector orders has failed: org.apache.kafka.connect."
+                      "errors.ConnectException", self.run_assize(1, "serve", outage, few))
+
+    def test_a_worker_runs_in_real_time(self):
+        self.fetch(EXAMPLES / "outbox")
+        self.assertIn("30 records from", self.run_assize(0, "serve", clock=("--port=0",)))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -78,6 +78,7 @@ nav:
       - internals/building.md
       - internals/rules.md
       - internals/invariants.md
+      - internals/sessions.md
       - internals/planted-bugs.md
       - internals/swarm.md
       - internals/real-kafka.md

@@ -5,6 +5,7 @@
 """
 
 import json
+import shutil
 import subprocess
 import unittest
 
@@ -16,9 +17,7 @@ EXAMPLES = ROOT / "docs/examples/connectors"
 
 class Connectors(ServeTest):
     def fetch(self, source, *options: str):
-        self.project = self.folder / source.name
-        if not self.project.exists():
-            copy_project(source, self.folder)
+        self.project = copy_project(source, self.folder)
         maven(self.project, *options)
 
     def run_assize(self, exit_code: int, *arguments: str, clock=("--virtual-time",)) -> str:
@@ -64,6 +63,12 @@ class Connectors(ServeTest):
         few = self.with_settings("orders.json", flush_max_retries="5")
         self.assertIn("STUCK: task 0 of the connector orders has failed: org.apache.kafka.connect."
                       "errors.ConnectException", self.run_assize(1, "serve", outage, few))
+
+    def test_a_fixed_bug_of_debezium_loses_rows_only_in_its_old_release(self):
+        for version, exit_code in ("3.6.4.Final", 1), ("3.7.0.Final", 0):
+            shutil.rmtree(self.folder / "connector_bug", ignore_errors=True)
+            self.fetch(ROOT / "tests/peers/connector_bug", f"-Dconnector.version={version}")
+            self.assertEqual("DATA LOST" in self.run_assize(exit_code, "serve"), exit_code == 1)
 
     def test_a_worker_runs_in_real_time(self):
         self.fetch(EXAMPLES / "outbox")

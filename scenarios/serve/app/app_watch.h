@@ -11,7 +11,7 @@
 namespace assize::scenarios::serve {
 
 /// Decides when the test of the application ends, by the rules in
-/// docs/guides/applications.md#when-the-session-ends. This class only reads the simulation. Its
+/// docs/internals/sessions.md#catching-up. This class only reads the simulation. Its
 /// decisions are recorded as inputs, so a replay does not need it.
 class AppWatch {
 public:

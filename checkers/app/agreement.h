@@ -15,6 +15,7 @@ namespace assize::checkers::app {
 struct RowChange {
     std::optional<std::string> record_key;
     std::optional<ResultRecord> row;  // It is not set if the record deletes the row.
+    std::string problem = {};         // Says why the record has neither effect, as in "has no key".
 };
 
 /// The table that a series of changes leaves behind.

@@ -77,17 +77,21 @@ public:
         return could_read_all_ || !traffic_.fetches_of(input).empty();
     }
 
-    /// Returns true if `input` may be another copy of `earlier`, which has the same identity. After
-    /// a fault, a real producer may send a record again, and its readers may remove that copy.
-    bool may_repeat(const Item& input, const Item& earlier) const {
-        if (input.event == earlier.event) return true;
-        const std::vector<Moment>& faults = traffic_.history.faults();
-        if (!input.send.known() || faults.empty() || faults.front().event > input.event ||
-            earlier.presence != Presence::kPresent)
+    /// Returns true if a real producer may have sent `previous` again as `input`, which has the
+    /// same identity. Its readers may remove such a copy. After a restart, the content can differ,
+    /// for example by a timestamp.
+    bool may_be_resent(const Item& input, const Item& previous) const {
+        const AppHistory& history = traffic_.history;
+        if (!input.send.known() || history.faults().empty() ||
+            history.faults().front().event > input.event || previous.presence != Presence::kPresent)
             return false;
-        const ProducerSetup* producer =
-            traffic_.run.setup().producer(traffic_.book.sends().producer_name(input.send.producer));
-        return producer && producer->is_real;
+        const std::string& name = traffic_.book.sends().producer_name(input.send.producer);
+        const ProducerSetup* producer = traffic_.run.setup().producer(name);
+        if (!producer || !producer->is_real) return false;
+        return traffic_.setup.equal_sends.contains(fmt::format("{}/{}", name, input.send.number)) ||
+               std::ranges::any_of(history.stops(), [&](const AppHistory::Stop& each) {
+                   return previous.event < each.moment.event && each.moment.event < input.event;
+               });
     }
 
 private:
@@ -121,13 +125,15 @@ struct Demand {
 
 Demand demand_of(Items inputs, const Deadline& deadline) {
     Demand demand;
-    // The input that was counted last. A send that was written at several offsets has adjacent
+    // The last input that may be readable. A send that was written at several offsets has adjacent
     // entries in `inputs`, and must be counted only once.
-    const Item* counted = nullptr;
+    const Item* last = nullptr;
     for (const Item& each : inputs) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
-        if (!may_be_readable(each) || (counted && deadline.may_repeat(each, *counted))) continue;
-        counted = &each;
+        if (!may_be_readable(each) || (last && last->event == each.event)) continue;
+        if (const Item* previous = std::exchange(last, &each);
+            previous && deadline.may_be_resent(each, *previous))
+            continue;
         demand.sends += 1;
         demand.due += deadline.is_due(each) ? 1 : 0;
         demand.is_certain = demand.is_certain && each.presence == Presence::kPresent;

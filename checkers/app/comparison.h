@@ -36,8 +36,8 @@ struct Comparison {
 /// (docs/guides/applications.md#declaring-guarantees).
 ///
 /// Each send that wrote an identity to the input requires one output with that identity, unless a
-/// real producer has repeated that identity after a fault. More outputs are allowed if the input
-/// log has duplicates, up to one output for each copy in that log.
+/// real producer may have sent its record again after a fault. More outputs are allowed if the
+/// input log has duplicates, up to one output for each copy in that log.
 ///
 /// An input without an output counts as lost only if the output can no longer arrive. That is the
 /// case when the group has committed an offset past the input, or when the application has finished

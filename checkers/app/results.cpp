@@ -124,13 +124,19 @@ std::string record_in_words(const ResultRecord& record) {
                               : fmt::format("\"{}\" with the key \"{}\"", record.value, record.key);
 }
 
+std::string row_in_words(const ResultRecord& row) {
+    return fmt::format("the row \"{}{}{}\"", row.key, row.value.empty() ? "" : "|", row.value);
+}
+
+/// `table` is the name of the expected records, unless they are those of a run without faults.
 ResultSummary difference_of(const ResultRule& rule, const ResultRecords& expected,
-                            const ResultRecords& found) {
+                            const ResultRecords& found, const std::string& table = "") {
     constexpr std::size_t kMaxExamples = 3;
     ResultRecords missing, surplus;
     std::ranges::set_difference(expected, found, std::back_inserter(missing));
     std::ranges::set_difference(found, expected, std::back_inserter(surplus));
-    ResultSummary summary{rule.of, std::ssize(expected)};
+    ResultSummary summary{.of = rule.of, .records = std::ssize(expected), .table = table};
+    if (!table.empty()) summary.records = std::max(summary.records, std::ssize(found));
     const auto add = [&](std::string example) {
         summary.differing += 1;
         if (summary.examples.size() < kMaxExamples) summary.examples.push_back(std::move(example));
@@ -142,14 +148,19 @@ ResultSummary difference_of(const ResultRule& rule, const ResultRecords& expecte
     };
     for (const ResultRecord& each : missing) {
         const ResultRecord* other = with_key(surplus, each.key);
-        add(other ? fmt::format("the key \"{}\" has the value {} instead of {}", each.key,
-                                other->value, each.value)
-                  : fmt::format("the record {} is missing", record_in_words(each)));
+        add(other           ? fmt::format("the key \"{}\" has the value {} instead of {}", each.key,
+                                          other->value, each.value)
+            : table.empty() ? fmt::format("the record {} is missing", record_in_words(each))
+                            : fmt::format("{} of {} is missing", row_in_words(each), table));
     }
     for (const ResultRecord& each : surplus) {
         if (with_key(missing, each.key)) continue;
-        add(fmt::format("the record {} is {}", record_in_words(each),
-                        std::ranges::binary_search(expected, each) ? "repeated" : "additional"));
+        const bool is_repeated = std::ranges::binary_search(expected, each);
+        add(table.empty()
+                ? fmt::format("the record {} is {}", record_in_words(each),
+                              is_repeated ? "repeated" : "additional")
+                : row_in_words(each) +
+                      (is_repeated ? " is repeated" : " is one that " + table + " does not have"));
     }
     return summary;
 }
@@ -244,7 +255,11 @@ ResultOrProblem rows_of_side(const AgreementRule& rule, const AgreementRule::Sid
     };
     const auto changes = TRY(records_of_topic<RowChange>(as_result, traffic, change_of));
     RowsByKey table;
-    for (const RowChange& each : changes) table.apply(each);
+    for (const RowChange& each : changes) {
+        if (!each.problem.empty())
+            return sim::Failure(fmt::format("a record of {} {}", side.name, each.problem));
+        table.apply(each);
+    }
     return table.rows();
 }
 
@@ -258,9 +273,9 @@ void check_agreement(const AgreementRule& rule, const Traffic& traffic, Findings
     if (expected->empty() && found->empty())
         return add_doubt(findings,
                          fmt::format("{} and {} are empty", rule.of.name, rule.with.name));
-    ResultSummary summary = difference_of(
-        {rule.with.name, ResultRule::Comparison::kLastValuePerKey}, *expected, *found);
-    summary.table = rule.of.name;
+    const ResultSummary summary =
+        difference_of({rule.with.name, ResultRule::Comparison::kLastValuePerKey}, *expected, *found,
+                      rule.of.name);
     add_comparison(summary, std::ssize(*found), traffic.history, findings, outside);
 }
 

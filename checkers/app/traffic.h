@@ -74,6 +74,8 @@ struct AppSetup {
     std::map<std::string, std::int64_t> sending = {};
     /// The sends, such as "shop/41", whose records are tombstones or delete events.
     std::set<std::string> deletions = {};
+    /// The sends to an input topic that have the key and the value of an earlier send.
+    std::set<std::string> equal_sends = {};
     /// The timeout of the table [app], or std::nullopt if the scenario has no such table.
     std::optional<sim::Duration> timeout = std::nullopt;
     std::vector<ResultRule> results = {};

@@ -11,7 +11,6 @@
 
 namespace assize::reports {
 
-/// The counts and durations that describe how large a run was.
 /// The cost of a program in a session in virtual time.
 struct ProgramCost {
     std::string name;  // For example "service-db", "setup" or "Assize".
@@ -23,6 +22,7 @@ struct ProgramCost {
     bool operator==(const ProgramCost&) const = default;
 };
 
+/// The counts and durations that describe how large a run was.
 struct RunStats {
     std::int64_t events = 0;  // The number of events in the trace.
     std::int64_t virtual_ns = 0;

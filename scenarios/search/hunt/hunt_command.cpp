@@ -515,7 +515,7 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
     if (settings.merges) return run_merge(std::move(settings), common);
     settings.has_sessions =
-        !settings.command.empty() ||
+        !settings.command.empty() || (settings.virtual_time && !settings.is_real()) ||
         (settings.paths.size() == 1 && needs_no_command({.path = settings.paths.front(),
                                                          .settings = settings.settings,
                                                          .broker_config = settings.broker_config}));

@@ -168,6 +168,8 @@ sim::Result<PlanSource, LoadError> application_source(const HuntSettings& settin
         return load_served_plan(of_session, served, unused);
     };
     const Plan first = TRY(load(1));
+    if (!first.app && settings.command.empty())
+        return sim::Failure(bad_usage("--virtual-time needs -- COMMAND"));
     if (const auto wrong = check_command(first, settings.command))
         return sim::Failure(bad_usage(*wrong));
     const auto plan_for = [load, first](std::uint64_t seed) {

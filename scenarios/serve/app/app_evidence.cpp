@@ -14,6 +14,7 @@
 #include "scenarios/serve/app/record_identity.h"
 #include "scenarios/serve/app/references.h"
 #include "sim/numbers.h"
+#include "sim/running_hash.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios::serve {
@@ -87,6 +88,13 @@ std::string target_of(const AppPlan& app, const DeliveryPlan& delivery) {
     return delivery.group
                ? *delivery.group + " " + *delivery.from
                : fmt::format("{}", fmt::join(delivery.to, checkers::app::DeliveryRule::kOr));
+}
+
+std::uint64_t hash_of_content(std::string_view topic, const model::wire::Record& record) {
+    std::uint64_t hash = sim::hash_with_seed(topic, 0);
+    for (const auto* part : {&record.key, &record.value})
+        hash = sim::hash_with_seed(*part ? (*part)->text() : "", hash);
+    return hash;
 }
 
 /// Finds the records that the producer's plan contains, but that the producer never started to
@@ -254,6 +262,8 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
         (batch.partition.topic == kConnectConfigs || batch.partition.topic == kConnectStatus))
         on_connect_batch(batch, view);
     if (!plan && !is_of_result && !tables_.concerns(batch.partition.topic)) return;
+    const bool is_input =
+        sim::find_by(plan_->deliveries, batch.partition.topic, &DeliveryPlan::from) != nullptr;
     Outputs& outputs = unwritten_[batch.first_record];
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
@@ -267,6 +277,9 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
         const std::string send = fmt::format("{}/{}", batch.producer, batch.sends[i]);
         if (!note_deletion(batch.partition.topic, send, record) && identity)
             sent_identities_[batch.partition.topic].of(outputs.identities.emplace_back(*identity));
+        if (is_input &&
+            !input_contents_.insert(hash_of_content(batch.partition.topic, record)).second)
+            setup_.equal_sends.insert(send);
         identify(send, std::move(identity));
     }
 }

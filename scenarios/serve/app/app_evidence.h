@@ -127,6 +127,7 @@ private:
     checkers::Router router_;
     std::vector<RunError> errors_;
     std::int64_t input_batches_ = 0;
+    std::set<std::uint64_t> input_contents_;  // Hashes, for AppSetup::equal_sends.
     /// The distinct results that the application has produced, for each delivery guarantee. If the
     /// results are records in an output topic, the key is Delivery::to, and the value holds the
     /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".

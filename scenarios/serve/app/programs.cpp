@@ -278,6 +278,7 @@ bool Programs::is_listening(std::uint8_t service) {
 }
 
 void Programs::copy_databases() {
+    if (relay_.has_seen_volatile_sql()) return;
     std::map<std::string, std::filesystem::path> folders;
     for (std::uint8_t i = 0; i < services_.size(); ++i) {
         const ServicePlan& plan = app_.services[i];

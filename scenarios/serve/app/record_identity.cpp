@@ -11,14 +11,20 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-std::optional<std::string> json_field_in(std::string_view text, std::string_view path) {
-    using simdjson::ondemand::json_type;
-    std::string pointer = "/";  // A JSON pointer (RFC 6901).
+/// Returns a JSON pointer (RFC 6901).
+std::string pointer_to(std::string_view path) {
+    std::string pointer = "/";
     for (const char each : path)
         pointer += each == '.'   ? "/"
                    : each == '/' ? "~1"
                    : each == '~' ? "~0"
                                  : std::string(1, each);
+    return pointer;
+}
+
+std::optional<std::string> json_field_in(std::string_view text, std::string_view path) {
+    using simdjson::ondemand::json_type;
+    const std::string pointer = pointer_to(path);
     const simdjson::padded_string padded(text);
     simdjson::ondemand::parser parser;
     simdjson::ondemand::document document;
@@ -66,6 +72,14 @@ std::optional<std::string> part_of(const model::wire::Record& record, const Iden
     if (!part) return std::nullopt;
     if (plan.part == kJson) return json_field_in(part->text(), plan.name);
     return std::string(part->text());
+}
+
+bool is_json_container(const model::wire::Record& record, const IdentityPlan& plan) {
+    if (plan.part != IdentityPlan::Part::kJson || !record.value) return false;
+    const std::string_view text = record.value->text();
+    simdjson::dom::parser parser;
+    const auto field = parser.parse(text.data(), text.size()).at_pointer(pointer_to(plan.name));
+    return field.is_object() || field.is_array();
 }
 
 bool is_deletion(const model::wire::Record& record) {

@@ -24,6 +24,9 @@ inline std::optional<std::string> identity_in(const model::wire::Record& record,
     return part_of(record, plan).transform(printable_identity);
 }
 
+/// Returns true if `plan` names an object or an array of JSON, for which part_of() has no text.
+bool is_json_container(const model::wire::Record& record, const IdentityPlan& plan);
+
 /// Returns true for a tombstone, and for a delete event of Debezium in JSON. Such an event has a
 /// null in "after", or it is unwrapped and has "__deleted". It may be inside the "payload" of a
 /// converter with schemas.

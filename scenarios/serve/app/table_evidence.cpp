@@ -1,5 +1,7 @@
 #include "scenarios/serve/app/table_evidence.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -12,10 +14,13 @@ namespace {
 
 using checkers::ResultRecord;
 
-/// psql separates the columns with a vertical bar, and MariaDB's client with a tab.
+/// psql separates the columns with a vertical bar, and MariaDB's client with a tab. The first
+/// prints nothing for a null, and the second NULL.
 ResultRecord row_of_line(std::string_view line) {
-    std::string text(line);
+    std::string text = "|" + std::string(line) + "|";
     std::ranges::replace(text, '\t', '|');
+    for (std::size_t at = 0; (at = text.find("|NULL|", at)) != text.npos;) text.erase(at + 1, 4);
+    text = text.substr(1, text.size() - 2);
     const std::size_t end = std::min(text.find('|'), text.size());
     return {printable_identity(text.substr(0, end)),
             printable_identity(text.substr(std::min(end + 1, text.size())))};
@@ -27,13 +32,20 @@ std::vector<ResultRecord> rows_of_listing(const CommandOutcome& listing) {
     return rows;
 }
 
-/// A part that is missing or null becomes an empty column, as psql prints a NULL.
+/// A part that is missing or null becomes an empty column, unless it is the first column.
 checkers::app::RowChange change_in(const model::wire::Record& record, const AgreementPlan& plan) {
     const auto key = identity_in(record, {IdentityPlan::Part::kKey});
-    if (is_deletion(record)) return {key, std::nullopt};
+    if (is_deletion(record)) return {key, std::nullopt, key ? "" : "deletes a row, but has no key"};
     std::string line;
-    for (const IdentityPlan& column : plan.columns)
-        line += part_of(record, column).value_or("") + "|";
+    for (const IdentityPlan& column : plan.columns) {
+        const auto part = part_of(record, column);
+        if (!part && (line.empty() || is_json_container(record, column))) {
+            return {key, std::nullopt,
+                    fmt::format("has no text or number for column {}; check 'columns'",
+                                &column - plan.columns.data() + 1)};
+        }
+        line += part.value_or("") + "|";
+    }
     line.pop_back();
     return {key, row_of_line(line)};
 }

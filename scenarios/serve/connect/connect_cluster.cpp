@@ -105,6 +105,8 @@ sim::Result<std::vector<std::string>, std::string> ConnectCluster::prepare_worke
     const ServicePlan& worker, const WorkerSetup& setup) const {
     WorkerSettings settings = worker.config;
     settings.insert(config_.begin(), config_.end());
+    // Assize needs its own provider beside those of the user.
+    if (settings.contains("config.providers")) settings["config.providers"] += ",env";
     settings.merge(default_worker_settings(setup));
     std::string properties;
     for (const auto& [key, value] : settings) properties += key + "=" + as_property(value) + "\n";

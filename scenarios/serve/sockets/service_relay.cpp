@@ -1,6 +1,7 @@
 #include "scenarios/serve/sockets/service_relay.h"
 
 #include <fmt/format.h>
+#include <re2/re2.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -93,6 +94,12 @@ void ServiceRelay::receive(SocketId socket, Link& link, LinkEnd from, std::vecto
     const std::string_view bytes(buffer.data(),
                                  own.has_closed ? 0 : static_cast<std::size_t>(count));
     if (link.is_direct) {
+        static const RE2 kVolatileSql(
+            R"((?i)set\s+global|@@global|alter\s+system|unlogged|engine\W+(memory|heap))",
+            RE2::Latin1);
+        if (from == LinkEnd::kClient &&
+            RE2::PartialMatch({bytes.data(), bytes.size()}, kVolatileSql))
+            has_seen_volatile_sql_ = true;
         other.unwritten += bytes;
         if (own.has_closed) other.then = End::Then::kHalfClose;
         return other.flush();

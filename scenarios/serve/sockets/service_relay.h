@@ -43,6 +43,8 @@ public:
                                 const std::function<std::uint8_t(int)>& copy_at);
     void deliver(const std::vector<ServiceOutput>& outputs);
     bool was_reached(std::uint8_t service) const { return reached_.contains(service); }
+    /// Returns true if a task may have created a state that a restart of its database would change.
+    bool has_seen_volatile_sql() const { return has_seen_volatile_sql_; }
     void close_all() { links_.clear(); }
 
 private:
@@ -74,6 +76,7 @@ private:
     std::map<std::uint8_t, Port> ports_;  // By the index of the service.
     std::map<SocketId, Link> links_;
     std::set<std::uint8_t> reached_;  // The services to which a program has connected.
+    bool has_seen_volatile_sql_ = false;
     SocketId last_id_ = 0;
 };
 

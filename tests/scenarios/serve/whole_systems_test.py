@@ -132,6 +132,21 @@ def handle(value):
         verdict = self.session(0, SERVICES + crash + FEED, "--virtual-time")
         self.assertEqual(verdict["stats"]["records_acked"], 20 + 21 + 20)
 
+    def test_different_records_with_one_identity_need_their_outputs_after_a_fault_too(self):
+        (self.folder / "biller.py").write_text(
+            CONSUMER % 'handle = lambda value: send("invoices", value, "same")')
+        (self.folder / "mailer.py").write_text(
+            CONSUMER % 'handle = lambda value: value == b"0" and send("mails", value, "same")')
+        pause = '[[fault]]\npause = "broker-1"\nat = "0s"\nfor = "10ms"\n'
+        verdict = self.session(1, SERVICES + pause + FEED, "--virtual-time", "--set",
+                               "producer.0.rate=2")
+        self.assertEqual(verdict["deliveries"][0]["lost"], 19)
+
+    def test_a_hunt_shows_the_errors_of_the_scenario(self):
+        (self.folder / "app.toml").write_text(SERVICES + "colour = 1\n")
+        done = assize("hunt", self.folder / "app.toml", "--virtual-time")
+        self.assertIn("unknown key 'colour'", done.stderr)
+
     def test_a_network_fault_may_concern_only_the_requests_that_a_service_sends(self):
         (self.folder / "mailer.py").write_text(
             CONSUMER % ('port = socket.create_server(("127.0.0.1", 8470))\n' + MAIL))
@@ -154,14 +169,14 @@ CHANGES = [(1, {"after": {"id": 1, "state": "new"}}), (2, {"after": {"id": 2, "s
 
 class Agreements(Systems):
     def test_the_last_record_of_each_key_is_a_row(self):
-        for rows in r"1|paid\n2|\n", r"2\t\n1\tpaid\n":
+        for rows in r"1|paid\n2|\n", r"2\tNULL\n1\tpaid\n":
             verdict = self.write(0, AGREEMENT % rows, *CHANGES)
         self.assertIn("The rows in rows agree with `printf", self.text_of(verdict))
 
     def test_a_stale_a_missing_and_a_deleted_row_are_wrong(self):
         for rows, example in [(r"1|new\n2|\n", 'the key "1" has the value paid instead of new'),
-                              (r"1|paid\n2|\n3|new\n", 'with the key "3" is missing'),
-                              (r"2|\n", 'with the key "1" is additional')]:
+                              (r"1|paid\n2|\n3|new\n", 'the row "3|new" of `printf'),
+                              (r"2|\n", 'the row "1|paid" is one that `printf')]:
             with self.subTest(rows):
                 verdict = self.write(1, AGREEMENT % rows, *CHANGES)
                 self.assertEqual(violated(verdict), {"app.result"})
@@ -175,6 +190,11 @@ class Agreements(Systems):
                                  (("true", ":"), "are empty")]:
             verdict = self.write(2, tables % commands)
             self.assertIn(reason, json.dumps(property_of(verdict, "app.result")))
+
+    def test_a_record_that_gives_no_row_is_no_pass_and_no_accusation(self):
+        for value in {"op": "t", "after": None}, {"after": {"id": 2, "state": {"code": 1}}}:
+            verdict = self.write(2, AGREEMENT % r"1|paid\n2|\n", *CHANGES, (2, value))
+            self.assertIn("check 'columns'", json.dumps(property_of(verdict, "app.result")))
 
     def test_a_topic_needs_columns(self):
         self.write(65, '[[app.agreement]]\nof.command = "true"\nwith = "rows"\n')
@@ -267,6 +287,7 @@ class Costs(Systems):
 
     def test_a_setup_with_other_effects_is_not_saved(self):
         for more_setup, step in [("; rm -f $ASSIZE_APP_DIR/state", "pass"),
+                                 ("; psql -c 'create unlogged table cache ()'", "pass"),
                                  ("; kcat -b $KAFKA_BOOTSTRAP_SERVERS -L", "pass"),
                                  ("", f"open('{self.folder}/state', 'a')")]:
             with self.subTest(more_setup or step):

@@ -106,6 +106,7 @@ private:
     std::vector<Job> started_;  // By the number that the job has in `pool_`.
     /// It gets the databases after the setup. See SessionShortcuts::saved_setup.
     const os::PrivateFolder setup_folder_ = os::make_private_folder().value_or(nullptr);
+    bool is_setup_trusted_ = true;  // False once a failure has not recurred with the setup.
     std::map<std::string, std::int64_t> cpu_ns_;  // Of the sessions of the search, by program.
     Plan starting_;                               // The plan of the last of these jobs.
     SessionRunner pool_{options_.sessions, hunt_.of_run,
@@ -384,8 +385,10 @@ void ApplicationHunt::on_end_of_search(const Runner::Done& done) {
         unconfirmed_[job.number] = outcome;
         return start({job.purpose, job.number}, outcome.program->plan);
     }
-    if (const auto first = unconfirmed_.extract(job.number); first && outcome.failures.empty())
-        return add(job.number, first.mapped());
+    if (const auto first = unconfirmed_.extract(job.number); first && outcome.failures.empty()) {
+        if (outcome.program->was_cut_off) return add(job.number, first.mapped());
+        is_setup_trusted_ = false;
+    }
     if (const auto first = excused_.extract(job.number)) {
         ++result().repeated;
         return add(job.number, outcome.failures.empty() ? first.mapped() : outcome);
@@ -554,7 +557,7 @@ SessionRunner::Session ApplicationHunt::session_of(Plan plan) const {
     const bool is_comparable =
         plan.producers == first_plan_.producers && plan.app == first_plan_.app;
     return {std::move(plan), std::min(limit_ns, left_ns()), is_comparable ? references_ : "",
-            started_.back().may_skip_setup ? saved_setup() : ""};
+            is_setup_trusted_ && started_.back().may_skip_setup ? saved_setup() : ""};
 }
 
 bool ApplicationHunt::has_to_stop() {

@@ -184,6 +184,7 @@ private:
                 TestedPart::kServices);
         added.victim = target;
         added.is_only_for_middle = true;
+        added.is_common = kind_.api == "Produce";  // It shows what happens to a send that fails.
     }
 
     const StepClass& kind_;

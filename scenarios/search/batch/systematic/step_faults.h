@@ -58,7 +58,7 @@ struct StepFault {
     /// The process that the fault affects. It is empty if the fault affects a message.
     std::string victim = {};
     bool is_only_for_middle = false;  // True if the other steps of the class do not get the fault.
-    bool is_common = false;  // True if real systems have the fault so often that it is tried early.
+    bool is_common = false;  // True if the fault shows so many bugs that it is tried early.
 };
 
 /// Returns the faults of a step. They start at times, or at the messages of an application.

@@ -56,13 +56,14 @@ class Connectors(ServeTest):
         self.assertRegex(self.run_assize(69, "serve", unknown),
                          "changed.json: .*org.example.Missing.*check 'plugins'")
 
-    def test_the_sink_agrees_with_its_topic_unless_its_task_fails_in_an_outage(self):
+    def test_the_sink_agrees_with_its_topic_only_if_its_failed_task_is_restarted(self):
         self.fetch(EXAMPLES / "jdbc_sink")
-        outage = '--set=fault=[{crash="db",at="4s",for="60s"}]'
-        self.assertIn("The rows in orders agree with", self.run_assize(0, "serve", outage))
-        few = self.with_settings("orders.json", flush_max_retries="5")
+        lost = ('--set=fault=[{at="0s",for="10s",message='
+                '{service="db",command="COMMIT",nth=3,fate="drop"}}]')
+        self.assertIn("The rows in orders agree with", self.run_assize(0, "serve", lost))
+        stuck = self.run_assize(1, "serve", lost, "--set=app.service.2.command=sleep 1000")
         self.assertIn("STUCK: task 0 of the connector orders has failed: org.apache.kafka.connect."
-                      "errors.ConnectException", self.run_assize(1, "serve", outage, few))
+                      "errors.ConnectException", stuck)
 
     def test_a_fixed_bug_of_debezium_loses_rows_only_in_its_old_release(self):
         for version, exit_code in ("3.6.4.Final", 1), ("3.7.0.Final", 0):

@@ -224,7 +224,8 @@ void AppWatch::note_outputs(bool is_disturbed) {
     const sim::Instant now = clients_.world().simulation().now();
     std::int64_t outputs = clients_.application()->reported();
     for (const ObservedProducer& each : clients_.recorder().producers()) {
-        outputs += each.acknowledged();
+        // The workers of Kafka Connect name the clients of their own topics after their group.
+        if (!each.setup().name.starts_with(kConnectGroup)) outputs += each.acknowledged();
     }
     if (std::exchange(outputs_, outputs) != outputs) {
         if (output_at_) longest_pause_ = std::max(longest_pause_, now - *output_at_);

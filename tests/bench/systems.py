@@ -82,9 +82,9 @@ def main() -> None:
             figures[f"{system}, cases per CPU minute"] = row
     with tempfile.TemporaryDirectory() as name:
         tick: list[str | Path] = ["node", SOURCES / "tick.js"]
+        served = [options.program, "serve", "--virtual-time", "--", *tick]
         figures["tick.js, CPU seconds (other: without Assize)"] = {
-            "this": cpu_of([options.program, "serve", "--virtual-time", "--", *tick], Path(name))[0],
-            "other": cpu_of(tick, Path(name))[0]}
+            "this": cpu_of(served, Path(name))[0], "other": cpu_of(tick, Path(name))[0]}
     if options.json:
         print(json.dumps(figures))
         return

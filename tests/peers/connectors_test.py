@@ -65,6 +65,11 @@ class Connectors(ServeTest):
         self.assertIn("STUCK: task 0 of the connector orders has failed: org.apache.kafka.connect."
                       "errors.ConnectException", stuck)
 
+    def test_a_task_that_fails_after_each_restart_is_stuck(self):
+        self.fetch(EXAMPLES / "jdbc_sink")
+        output = self.run_assize(1, "serve", "--set=producer.0.value=no JSON {n}")
+        self.assertIn("STUCK", output)
+
     def test_a_fixed_bug_of_debezium_loses_rows_only_in_its_old_release(self):
         for version, exit_code in ("3.6.4.Final", 1), ("3.7.0.Final", 0):
             shutil.rmtree(self.folder / "connector_bug", ignore_errors=True)

@@ -162,8 +162,9 @@ void validate_table(ParseContext& context, const Value& value, ServicePlan& serv
     }
     if (!value.has("name")) return;
     if (!is_plain_word(service.name) || service.name.size() > 32) {
-        return context.reject(location_of(value, "name"),
-                              "expected a short name of letters and digits, such as \"db\"");
+        context.reject(location_of(value, "name"),
+                       "expected a short name of letters and digits, such as \"db\"");
+        return;
     }
     context.validate_later(location_of(value, "name"), validate_name_of_service, service.name);
 }
@@ -171,10 +172,11 @@ void validate_table(ParseContext& context, const Value& value, ServicePlan& serv
 void validate_service_message(ParseContext& context, SourceLocation location,
                               const std::string& service, const std::string& command) {
     if (!command.empty() && !is_plain_word(command)) {
-        return context.reject(
-            location, fmt::format(R"(expected the first word of a command, such as "COMMIT", )"
-                                  "found '{}'",
-                                  command));
+        context.reject(location,
+                       fmt::format(R"(expected the first word of a command, such as "COMMIT", )"
+                                   "found '{}'",
+                                   command));
+        return;
     }
     context.validate_later(location, [service](const Scenario& scenario) -> std::string {
         if (const ServicePlan* found = find_service(scenario.app, service)) {

@@ -79,6 +79,8 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
     if (!world.plan().app) return;
+    if (first_worker_of(*world.plan().app))
+        recorder_->activity().progress().ignore_bookkeepers(kConnectGroup);
     std::int32_t program = kFirstService;
     for (const ServicePlan& each : world.plan().app->services)
         recorder_->activity().add_service(each.process(), program++);

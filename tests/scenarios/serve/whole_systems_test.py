@@ -74,7 +74,8 @@ class HttpServices(Sessions):
 
     def test_the_session_ends_once_a_repetition_is_certain(self):
         (self.folder / "api.py").write_text(API)
-        verdict = self.consume(1, CHARGES.replace('"5s"', '"10m"') + STATUS % "response", CHARGE % 2)
+        patient = CHARGES.replace('"5s"', '"10m"')
+        verdict = self.consume(1, patient + STATUS % "response", CHARGE % 2)
         self.assertLess(verdict["stats"]["virtual_ns"], 60 * 10**9)
 
     def test_wrong_keys_are_rejected_with_their_line(self):

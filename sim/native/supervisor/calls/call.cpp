@@ -145,10 +145,13 @@ Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::
         if (each.fd < 0) return Waited::kReady;
     }
     std::deque<EventLoop::Watch> watches;
+    // A poll only naps, and looks again afterwards. That saves two system calls for each watch.
+    const bool needs_watches =
+        !guest.supervisor.options.slows_spinning || deadline.instant() > fiber.now();
     const auto is_ready = [&] {
         update_signal_descriptors(*this);
         if (poll(descriptors.data(), descriptors.size(), 0) > 0) return true;
-        while (watches.size() < copies.size())
+        while (needs_watches && watches.size() < copies.size())
             watches.emplace_back(guest.supervisor.loop, copies[watches.size()].get(),
                                  &thread.woken);
         return false;

@@ -5,9 +5,9 @@ set_tests_properties(peers_jars PROPERTIES FIXTURES_SETUP kafka_jars TIMEOUT 180
 set(shared "${PROJECT_SOURCE_DIR}/tests/scenarios")
 set(modules "${shared}/serve:${shared}/audit/live")
 string(APPEND modules ":${PROJECT_SOURCE_DIR}/tests/scenarios/ordinary")
-foreach(name IN ITEMS audit confirm connectors deletions java_clients junit real_hunt real_nodes real_view
-                      recorded_runs security services spring streams virtual_applications
-                      virtual_time)
+foreach(name IN ITEMS audit confirm connectors deletions java_clients junit real_hunt real_nodes
+                      real_view recorded_runs security services spring streams
+                      virtual_applications virtual_time)
   assize_script_test(peers_${name} SCRIPT ${name}_test.py LABEL peers ARGUMENTS
                      $<TARGET_FILE:assize>)
   set_tests_properties(peers_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 900

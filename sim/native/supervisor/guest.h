@@ -26,9 +26,6 @@ namespace assize::supervisor {
 
 struct GuestProcess;
 
-/// See ThreadLoop::reads_of_clock().
-inline constexpr std::int64_t kClockCallsOfCalibration = 200;
-
 struct Thread {
     Thread(Tracee traced, GuestProcess& owner, const std::string& name, sim::Random own_random)
         : tracee(traced), process(owner), number(name), label(name), random(own_random) {}
@@ -50,7 +47,9 @@ struct Thread {
     int idle_calls = 0;
     /// The number of polls since the thread last waited, or transferred more than a wake-up.
     int spins = 0;
-    std::int64_t clock_calls = 0;  // The number of its readings of a clock that have stopped it.
+    /// The number of further stops at a clock for which it may be calibrating itself. It is not set
+    /// before the thread's first getcpu(). See ThreadLoop::reads_of_clock().
+    std::optional<int> calibration_left = std::nullopt;
 };
 
 struct FutexWaiter {

@@ -101,12 +101,13 @@ void ThreadLoop::run() {
 }
 
 /// Returns the number of readings after which a thread that makes no system call sees time pass.
-/// Some runtimes calibrate themselves with a loop that they double until it takes some time. That
-/// must be so after a few readings. The number is even, so that the next one ends an interval.
+/// .NET compares getcpu() with a loop that it doubles until the loop takes some time, which must be
+/// so after a few readings. Other threads get many, so that a further line of logging changes
+/// nothing.
 FreeReads ThreadLoop::reads_of_clock() const {
     constexpr std::int32_t kUsualReads = 2000, kFewReads = 16;
     if (!guest_.supervisor.options.slows_spinning) return {kUsualReads, 0};
-    return {thread_.clock_calls < kClockCallsOfCalibration ? kFewReads : kUsualReads, kUsualReads};
+    return {thread_.calibration_left > 0 ? kFewReads : kUsualReads, kUsualReads};
 }
 
 void ThreadLoop::spend_time(std::int64_t call) {

@@ -243,9 +243,10 @@ class ConnectInputs(Sessions):
                     scenario=CONNECT + CONNECT.replace('name = "connect"', 'name = "second"'))
 
 
-# It waits until a loop between two readings of the clock takes a microsecond.
+# Like .NET, it waits until a loop between two readings of the clock takes a microsecond.
 CALIBRATION = """
-import time
+import ctypes, time
+ctypes.CDLL(None).sched_getcpu()
 for size in range(40):
     began = time.monotonic_ns()
     if time.monotonic_ns() - began >= 1000: break

@@ -184,7 +184,6 @@ private:
                 TestedPart::kServices);
         added.victim = target;
         added.is_only_for_middle = true;
-        added.is_common = kind_.api == "Produce";  // It shows what happens to a send that fails.
     }
 
     const StepClass& kind_;

@@ -29,9 +29,12 @@ CallResult give(Call& call, std::size_t argument, const Value& value, std::int64
 void let_clock_advance(Call& call) {
     // Such a loop often waits for the rest of a millisecond, which many short naps make expensive.
     constexpr int kCallsBeforeLongNap = 8;
-    if (++call.thread.clock_calls > kClockCallsOfCalibration &&
-        call.guest.supervisor.options.slows_spinning)
-        call.thread.idle_calls = std::max(call.thread.idle_calls, kCallsBeforeLongNap);
+    Thread& thread = call.thread;
+    if (thread.calibration_left > 0) {
+        --*thread.calibration_left;
+    } else if (call.guest.supervisor.options.slows_spinning) {
+        thread.idle_calls = std::max(thread.idle_calls, kCallsBeforeLongNap);
+    }
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
 }
 
@@ -72,6 +75,8 @@ CallResult give_memory(Call& call) {
 }
 
 CallResult give_processor(Call& call) {
+    constexpr int kStopsOfCalibration = 200;
+    if (!call.thread.calibration_left) call.thread.calibration_left = kStopsOfCalibration;
     call.memory.write(call[0], 0);
     return give(call, 1, 0);
 }

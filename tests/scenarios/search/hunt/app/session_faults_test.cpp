@@ -78,13 +78,24 @@ TEST(SessionFaults, hit_the_application_first_then_its_services_and_then_its_lib
     std::vector<TestedPart> parts;
     std::set<std::string> outages;
     for (const FaultCase& each : cases.all()) {
-        if (start_of(each.fault.plan).nth == 5 && each.step.api != "InitProducerId")
+        if (start_of(each.fault.plan).nth == 5 && each.step.api != "InitProducerId" &&
+            !each.fault.is_common)
             parts.push_back(each.fault.tests);
         if (each.fault.plan.lasts > 300_s) outages.insert(each.fault.victim);
     }
     EXPECT_TRUE(std::ranges::is_sorted(parts));
     EXPECT_EQ(std::set(parts.begin(), parts.end()).size(), 3U);
     EXPECT_EQ(outages, std::set<std::string>({"brokers", "service-db"}));
+}
+
+TEST(SessionFaults, lose_each_message_of_a_service_before_the_first_pause) {
+    const FaultCases cases = cases_of_application();
+    int lost = 0;
+    for (const FaultCase& each : cases.all()) {
+        if (kind_in_words(each.fault.plan.action) == "pause of a copy") break;
+        lost += each.fault.name == "lost message" && each.step.api == "INSERT" ? 1 : 0;
+    }
+    EXPECT_EQ(lost, 6);  // The first, a middle and the last request, and their responses.
 }
 
 TEST(SessionFaults, pause_one_of_several_copies_both_within_and_beyond_its_timeouts) {

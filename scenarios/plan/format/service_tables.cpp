@@ -140,7 +140,7 @@ Fields<ServicePlan> fields_of(TableOf<ServicePlan>) {
             "command", "instead of 'kind': a command that stays in the foreground"),
         field<&S::ready, StructCodec<ReadyPlan>>(
             "ready", "the signs that it is ready; default with 'command': it is ready at once"),
-        field<&S::stop_within, DurationCodec<0>>(
+        field<&S::stop_within, DurationCodec<1'000'000>>(
             "stop_within", "the time after SIGTERM at which it is killed; default: up to 30s"),
         field<&S::plugins, TextCodec>("plugins", "for Kafka Connect: the folder of its plugins"),
         field<&S::connectors, OneOrListCodec<TextCodec>>(

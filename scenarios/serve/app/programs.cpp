@@ -290,9 +290,8 @@ void Programs::copy_databases() {
 }
 
 bool Programs::may_be_killed(std::uint8_t program) const {
-    if (!is_service(program)) return false;
-    const ServicePlan& plan = app_.services.at(program - kFirstService);
-    return plan.stop_within ? plan.stop_within == sim::Duration::zero() : plan.kind.has_value();
+    return is_service(program) && app_.services.at(program - kFirstService).kind &&
+           !stop_within(program);
 }
 
 std::optional<sim::Duration> Programs::stop_within(std::uint8_t program) const {

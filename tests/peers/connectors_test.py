@@ -48,7 +48,7 @@ class Connectors(ServeTest):
             '"outbox.json" },', '"outbox.json" }, { name = "second", kind = "connect" },'))
         crashes = ('--set=fault=[{crash="connect",at="3s",for="40s"},'
                    '{crash="second",at="60s",for="1s"}]')
-        self.assertRegex(self.run_assize(0, "serve", crashes), "30 records from .* more than once")
+        self.assertRegex(self.run_assize(0, "serve", crashes), "of 30 records .* more than once")
 
     def test_a_connector_that_the_worker_rejects_is_named(self):
         self.fetch(EXAMPLES / "outbox")
@@ -65,10 +65,11 @@ class Connectors(ServeTest):
         self.assertIn("STUCK: task 0 of the connector orders has failed: org.apache.kafka.connect."
                       "errors.ConnectException", stuck)
 
-    def test_a_task_that_fails_after_each_restart_is_stuck(self):
+    def test_a_task_that_fails_after_each_restart_is_named_and_the_session_ends(self):
         self.fetch(EXAMPLES / "jdbc_sink")
-        output = self.run_assize(1, "serve", "--set=producer.0.value=no JSON {n}")
-        self.assertIn("STUCK", output)
+        without_schema = """--set=producer.0.value='{"payload": {"id": {n}, "amount": 25}}'"""
+        self.assertRegex(self.run_assize(1, "serve", without_schema),
+                         r"Kafka Connect reported \d+ failures.*task 0 of the connector orders")
 
     def test_a_fixed_bug_of_debezium_loses_rows_only_in_its_old_release(self):
         for version, exit_code in ("3.6.4.Final", 1), ("3.7.0.Final", 0):

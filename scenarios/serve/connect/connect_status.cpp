@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
+#include "reports/words/sentences.h"
 #include "scenarios/serve/app/error_lines.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "sim/containers.h"
@@ -63,8 +64,17 @@ ConnectStatus::Failure* ConnectStatus::on_status(const model::wire::Record& reco
     failures_.erase(key);
     if (state == "RUNNING") running_.insert(key);
     if (state != "FAILED") return nullptr;
-    return &(
-        failures_[key] = {subject_of_key(key), reason_in_trace(field_of(record, "trace")), worker});
+    Failure& failure = failures_[key];
+    failure = {subject_of_key(key), reason_in_trace(field_of(record, "trace")), worker};
+    if (++failures_so_far_ == 1) first_failure_ = failure;
+    return &failure;
+}
+
+std::optional<std::string> ConnectStatus::past_failures_in_words() const {
+    if (failures_so_far_ == std::ssize(failures_)) return std::nullopt;
+    return fmt::format("Kafka Connect reported {}. In the first one, {} failed: {}",
+                       reports::count_of(failures_so_far_, "failure"), first_failure_->what,
+                       first_failure_->reason);
 }
 
 void ConnectStatus::on_worker_ended(std::int32_t worker) {

@@ -45,8 +45,12 @@ public:
     const Failure* failure() const {
         return failures_.empty() ? nullptr : &failures_.begin()->second;
     }
+    /// Returns a sentence about the failures after which a task or a connector was started again.
+    std::optional<std::string> past_failures_in_words() const;
 
 private:
+    std::int64_t failures_so_far_ = 0;
+    std::optional<Failure> first_failure_;
     std::set<std::string> registered_;
     std::map<std::string, std::int64_t> tasks_;  // Their number, by connector.
     // These two have the keys of the status topic.

@@ -434,6 +434,8 @@ void RealClients::report(RunResult& result) const {
                 fmt::format("{} received commands such as {}", service, fmt::join(commands, ", ")));
         }
     }
+    if (auto failures = evidence_->connect().past_failures_in_words())
+        result.notes.push_back(std::move(*failures));
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());
     if (requests() == 0 && recorder_->producers().empty() &&

@@ -111,14 +111,14 @@ class StallsTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertRegex(done.stderr, r"have executed \d{5} of the")
 
-    def test_a_new_leader_that_is_stalled_is_a_cause_of_the_outage(self):
+    def test_a_new_leader_that_is_stalled_is_a_step_before_the_end_of_the_outage(self):
         faults = ('stall_thread = { class = "Partition", method = "makeLeader", '
                   'target = "broker-2" }\n[[fault]]\nat = "1s"\ncrash = "broker-1"\nfor = "5s"')
         done = self.assize("run", faults, "--on=kafka:4.4.0", "--set=cluster.brokers=3",
                            "--set=topic.0.replication_factor=3",
                            "--set=topic.0.assignment=[[1,2,3]]")
-        self.assertRegex(" ".join(done.stdout.split()), r"broker-2 was elected, but did not take "
-                         r"over for \d+ ms, while one of its threads was stalled")
+        self.assertRegex(" ".join(done.stdout.split()), r"of broker-2 stalls for .* "
+                         r"Partition.makeLeader.* broker-2 becomes the leader.* write outage")
 
     def test_a_fixed_race_is_shown_only_by_the_release_before_the_fix(self):
         done = subprocess.run([PROGRAM, "confirm", RACE, "--on=kafka:3.9.0", "--on=kafka:3.9.1",

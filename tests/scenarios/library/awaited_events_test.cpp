@@ -38,14 +38,17 @@ const EventNames kOnlyOutsideHunts{
     "app_accepted",
     "app_command_ended",
     "app_ended",
+    "app_exited",
     "app_line_damaged",
     "app_listed",
+    "app_message",
     "app_processed",
     "app_signalled",
     "record_content_read",
     "record_identified",
     "service_connection_lost",
     "service_message",
+    "status_invented",
     // No plan can ask for this. Only the request of a real admin client causes it.
     "broker_unregistered",
 };

@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,6 +51,7 @@ struct Thread {
     /// The number of further stops at a clock for which it may be calibrating itself. It is not set
     /// before the thread's first getcpu(). See ThreadLoop::reads_of_clock().
     std::optional<int> calibration_left = std::nullopt;
+    std::set<pid_t> lock_holders = {};  // The processes for whose locks it waits in fcntl().
 };
 
 struct FutexWaiter {

@@ -35,8 +35,8 @@ const std::map<std::int64_t, CallRow>& call_table() {
     static const auto kTable = [] {
         std::map<std::int64_t, CallRow> table;
         for (const auto rows :
-             {waiting_calls, process_calls, machine_calls, memory_calls, socket_calls, file_calls,
-              transfer_calls, timer_calls, signal_calls}) {
+             {waiting_calls, lock_calls, process_calls, machine_calls, memory_calls, socket_calls,
+              file_calls, transfer_calls, timer_calls, signal_calls}) {
             for (const CallRow& row : rows()) table.emplace(row.number, row);
         }
         return table;
@@ -159,17 +159,19 @@ Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::
     return wait(deadline, is_ready, mask);
 }
 
-bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
-    if (!is_blocking(copy)) return true;
+sim::Deadline Call::deadline_of(const os::OwnedDescriptor& copy, short events) const {
     timeval limit{};
     socklen_t size = sizeof limit;
     getsockopt(copy.get(), SOL_SOCKET, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO, &limit, &size);
     const auto time =
         sim::Duration::seconds(limit.tv_sec) + sim::Duration::microseconds(limit.tv_usec);
-    const auto deadline =
-        time == sim::Duration::zero() ? sim::Deadline::never() : fiber.after(time);
+    return time == sim::Duration::zero() ? sim::Deadline::never() : fiber.after(time);
+}
+
+bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
     // After a signal, the real call does not block either.
-    return wait(deadline, {{as_int(0), events, 0}}) != Waited::kTimedOut;
+    return !is_blocking(copy) ||
+           wait(deadline_of(copy, events), {{as_int(0), events, 0}}) != Waited::kTimedOut;
 }
 
 CallRow row_of_call(std::int64_t number) {

@@ -59,6 +59,8 @@ public:
     /// Waits until the call can use the descriptor in its first argument without blocking. `copy`
     /// is its duplicate. Returns false if the socket's own timeout has ended first.
     bool await_descriptor(const os::OwnedDescriptor& copy, short events);
+    /// Returns the time at which a socket's own timeout ends a wait that starts now.
+    sim::Deadline deadline_of(const os::OwnedDescriptor& copy, short events) const;
 
     /// Returns the signals that are pending for the thread, in the form of a signal mask.
     std::uint64_t pending_signals() const;
@@ -87,6 +89,7 @@ struct CallRow {
 
 // Each of these functions returns the rows of the file of the same name.
 std::vector<CallRow> waiting_calls();
+std::vector<CallRow> lock_calls();
 std::vector<CallRow> process_calls();
 std::vector<CallRow> machine_calls();
 std::vector<CallRow> memory_calls();
@@ -99,6 +102,8 @@ std::vector<CallRow> signal_calls();
 /// Returns the row of a call. A call without a handler gets one that makes it fail.
 CallRow row_of_call(std::int64_t number);
 
+/// Returns true if the socket stands for a TCP connection of the program.
+bool is_tcp(const Call& call, const os::OwnedDescriptor& socket);
 bool is_blocking(const os::OwnedDescriptor& file);
 /// Calls `action` while the file is not blocking, and returns its result.
 std::int64_t without_blocking(const os::OwnedDescriptor& file,

@@ -186,6 +186,12 @@ CallResult get_option(Call& call) {
 
 }  // namespace
 
+bool is_tcp(const Call& call, const os::OwnedDescriptor& socket) {
+    if (!is_unix_socket(socket)) return true;
+    return call.guest.supervisor.options.sockets &&
+           (address_of(call, socket, getsockname) || address_of(call, socket, getpeername));
+}
+
 std::string program_at(int descriptor) {
     sockaddr_un name{};
     socklen_t size = sizeof name - 1;

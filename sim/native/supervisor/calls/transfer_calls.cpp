@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/ioctl.h>
+#include <sys/sendfile.h>
 #include <sys/socket.h>
 #include <sys/sysmacros.h>
 #include <sys/uio.h>
@@ -63,8 +64,9 @@ bool can_block(const OpenFile& file, const Transfer& transfer) {
 /// Waits in the middle of a transfer. Returns false after a signal, a timeout or an error.
 bool can_go_on(Call& call, const OpenFile& file, short events) {
     pollfd state{file.copy.get(), events, 0};
+    const int failures = events == POLLOUT ? POLLERR | POLLHUP : POLLERR;
     return call.await_descriptor(file.copy, events) && call.memory.id() != 0 &&
-           poll(&state, 1, 0) > 0 && (state.revents & POLLERR) == 0;
+           poll(&state, 1, 0) > 0 && (state.revents & failures) == 0;
 }
 
 std::int64_t position_of(const OpenFile& file, std::int64_t offset) {
@@ -99,20 +101,35 @@ CallResult read_from(Call& call, const Transfer& transfer) {
     return rehearse_read(call, file, transfer.offset, size);
 }
 
+/// Waits until a TCP socket has enough bytes to fill the buffers, or will get no more. The socket
+/// stays readable meanwhile, so the thread looks again after each millisecond.
+void await_bytes(Call& call, const OpenFile& file, const std::vector<Buffer>& buffers) {
+    std::int64_t wanted = 0;
+    for (const Buffer& each : buffers) wanted += each.size;
+    const sim::Deadline end = call.deadline_of(file.copy, POLLIN);
+    int available = 0;
+    while (ioctl(file.copy.get(), FIONREAD, &available) == 0 && available < wanted &&
+           call.fiber.now() < end.instant() &&
+           call.wait(call.fiber.after(sim::Duration::milliseconds(1)),
+                     {{call.as_int(0), POLLRDHUP, 0}}) == Waited::kTimedOut) {
+    }
+}
+
 /// Handles recvfrom() and recvmsg(), whose flags are in the argument `index`. With MSG_WAITALL, the
 /// kernel reads what has arrived, and the supervisor fills the rest of the buffers.
-/// Departs: With MSG_PEEK, the call does not wait for all bytes.
 CallResult receive(Call& call, std::size_t index, std::vector<Buffer> (*buffers_of)(const Call&)) {
     const std::int64_t flags = call[index];
     const CallResult waited = read_from(call, {{}, -1, flags});
-    if (waited || (flags & (MSG_WAITALL | MSG_PEEK | MSG_DONTWAIT)) != MSG_WAITALL) return waited;
+    if (waited || (flags & (MSG_WAITALL | MSG_DONTWAIT)) != MSG_WAITALL) return waited;
     const OpenFile file(call, call[0]);
     int type = 0;
     socklen_t size = sizeof type;
     getsockopt(file.copy.get(), SOL_SOCKET, SO_TYPE, &type, &size);
     if (type != SOCK_STREAM || !is_blocking(file.copy)) return kExecute;
+    const bool peeks = (flags & MSG_PEEK) != 0;
+    if (peeks && is_tcp(call, file.copy)) await_bytes(call, file, buffers_of(call));
     std::int64_t done = call.execute({{index, flags & ~MSG_WAITALL}}), end = 0;
-    if (done <= 0) return done;
+    if (done <= 0 || peeks) return done;
     std::array<char, 16 * 1024> bytes{};
     for (const Buffer& each : buffers_of(call)) {
         for (end += each.size; done < end;) {
@@ -137,24 +154,29 @@ Transfer transfer_with_flags(const Call& call) {
             .modes = as(RWF_APPEND, O_APPEND) | as(RWF_DSYNC | RWF_SYNC, O_DSYNC)};
 }
 
-/// Linux ends a blocking write only when all bytes are written, so the supervisor adds the rest.
-/// Departs: sendfile() returns as soon as the pipe or socket is full, as it does after a signal.
-CallResult write_to_stream(Call& call, const OpenFile& file) {
+/// Linux ends a blocking write only when all `size` bytes are written, so the supervisor adds the
+/// rest. `write_rest` gets the number of the bytes that have been written.
+CallResult write_to_stream(Call& call, const OpenFile& file, std::int64_t size,
+                           const std::function<std::int64_t(std::int64_t)>& write_rest) {
     if (!is_blocking(file.copy)) return kExecute;
     if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
     std::int64_t done = without_blocking(file.copy, [&] { return call.execute(); });
     if (done == -EAGAIN) return call.repeat();
-    while (done > 0 && done < std::ssize(call.written) && can_go_on(call, file, POLLOUT)) {
-        const auto rest = std::string_view(call.written).substr(static_cast<std::size_t>(done));
-        const std::int64_t more = without_blocking(file.copy, [&] {
-            return S_ISSOCK(file.status.st_mode)
-                       ? send(file.copy.get(), rest.data(), rest.size(), MSG_NOSIGNAL)
-                       : write(file.copy.get(), rest.data(), rest.size());
-        });
+    while (done > 0 && done < size && can_go_on(call, file, POLLOUT)) {
+        const std::int64_t more = without_blocking(file.copy, [&] { return write_rest(done); });
         if (more <= 0) break;
         done += more;
     }
     return done;
+}
+
+CallResult write_bytes_to_stream(Call& call, const OpenFile& file) {
+    return write_to_stream(call, file, std::ssize(call.written), [&](std::int64_t done) {
+        const auto rest = std::string_view(call.written).substr(static_cast<std::size_t>(done));
+        return S_ISSOCK(file.status.st_mode)
+                   ? send(file.copy.get(), rest.data(), rest.size(), MSG_NOSIGNAL)
+                   : write(file.copy.get(), rest.data(), rest.size());
+    });
 }
 
 CallResult write_to(Call& call, const Transfer& transfer) {
@@ -164,7 +186,7 @@ CallResult write_to(Call& call, const Transfer& transfer) {
     if (std::ssize(call.written) > kBytesOfWakeUp) call.thread.spins = 0;
     if (S_ISSOCK(file.status.st_mode) && note_datagram(call, file.copy, transfer.destination))
         return -ECONNREFUSED;
-    if (can_block(file, transfer)) return write_to_stream(call, file);
+    if (can_block(file, transfer)) return write_bytes_to_stream(call, file);
     if (!file.simulated) return kExecute;
     const int flags = fcntl(file.copy.get(), F_GETFL) | transfer.modes;
     if ((flags & O_ACCMODE) == O_RDONLY) return kExecute;
@@ -188,10 +210,21 @@ CallResult send_message(Call& call) {
 CallResult send_file(Call& call) {
     const OpenFile to(call, call[0]);
     if (to.simulated) return -EINVAL;  // Programs then copy the bytes themselves.
+    const OpenFile from(call, call[1]);
     const std::int64_t offset = call[2] != 0 ? call.memory.read<std::int64_t>(call[2]) : -1;
-    if (const CallResult failed = rehearse_read(call, OpenFile(call, call[1]), offset, call[3]))
-        return failed;
-    return can_block(to, {}) ? write_to_stream(call, to) : kExecute;
+    if (const CallResult failed = rehearse_read(call, from, offset, call[3])) return failed;
+    if (!can_block(to, {})) return kExecute;
+    // Linux returns as soon as a pipe is full, but waits for a socket.
+    const std::int64_t left = from.status.st_size - position_of(from, offset);
+    const std::int64_t size = S_ISSOCK(to.status.st_mode) ? std::min(call[3], left) : 0;
+    return write_to_stream(call, to, size, [&](std::int64_t done) {
+        off_t next = offset + done;
+        const std::int64_t more =
+            sendfile(to.copy.get(), from.copy.get(), offset >= 0 ? &next : nullptr,
+                     static_cast<std::size_t>(size - done));
+        call.memory.write(call[2], next);
+        return more;
+    });
 }
 
 }  // namespace

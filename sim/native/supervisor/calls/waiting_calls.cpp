@@ -1,8 +1,6 @@
 // The system calls that wait for a time, a futex, or several descriptors.
 
-#include <fcntl.h>
 #include <linux/futex.h>
-#include <sys/file.h>
 #include <sys/select.h>
 
 #include <algorithm>
@@ -183,32 +181,6 @@ CallResult take_signal(Call& call) {
     return waited == Waited::kReady ? kExecute : waited == Waited::kTimedOut ? -EAGAIN : -EINTR;
 }
 
-/// Departs: A thread that waits gets a file's lock up to this time late, because close() can
-/// release a lock without a stop.
-constexpr sim::Duration kBetweenTriesOfLock = sim::Duration::milliseconds(10);
-
-CallResult lock_file(Call& call) {
-    const os::OwnedDescriptor file = call.duplicate(call[0]);
-    while (flock(file.get(), call.as_int(1) | LOCK_NB) != 0) {
-        if (errno != EWOULDBLOCK || (call[1] & LOCK_NB) != 0) return -errno;
-        // After a signal, the real call does not block either.
-        if (sleep_until(call, call.fiber.after(kBetweenTriesOfLock)) != 0) return kExecute;
-    }
-    return 0;
-}
-
-/// The filter traps only the two commands of fcntl() that wait. Such a lock can belong to the
-/// process, so the thread itself must try to take it.
-/// Departs: A deadlock is not reported with EDEADLK.
-CallResult lock_range(Call& call) {
-    constexpr std::int64_t kRestartUnlessHandled = -512;  // The kernel's ERESTARTSYS.
-    const int result =
-        static_cast<int>(call.execute({{1, call.as_int(1) == F_SETLKW ? F_SETLK : F_OFD_SETLK}}));
-    if (result != -EAGAIN && result != -EACCES) return result;
-    const bool has_slept = sleep_until(call, call.fiber.after(kBetweenTriesOfLock)) == 0;
-    return has_slept ? call.repeat() : kRestartUnlessHandled;
-}
-
 }  // namespace
 
 std::vector<CallRow> waiting_calls() {
@@ -229,8 +201,6 @@ std::vector<CallRow> waiting_calls() {
         {34, "pause", [](C c) { return wait_for_signal(c, 0); }},
         {130, "rt_sigsuspend", [](C c) { return wait_for_signal(c, c[0]); }},
         {128, "rt_sigtimedwait", take_signal},
-        {73, "flock", lock_file},
-        {72, "fcntl", lock_range},
     };
     // clang-format on
 }

@@ -240,6 +240,51 @@ def transfers_everything():
     print(os.write(writer, data))
 
 
+def tcp_pair():
+    listener = socket.create_server(("127.0.0.1", 0))
+    return socket.create_connection(listener.getsockname()), listener.accept()[0]
+
+
+def sends_a_whole_file():
+    data = random.randbytes(9_000_000)
+    with open("file", "w+b", 0) as file:
+        file.write(data)
+        for offset in 5, None:
+            one, other = tcp_pair()
+            reader = threading.Timer(
+                1, lambda: print(other.makefile("rb").read() == data[5:], flush=True))
+            reader.start()
+            file.seek(5)
+            print(os.sendfile(one.fileno(), file.fileno(), offset, 10_000_000), file.tell())
+            one.close(), reader.join()
+
+
+def peeks_at_everything():
+    for one, other in tcp_pair(), socket.socketpair():
+        one.send(b"ab")
+        threading.Timer(1, one.send, [b"cd"]).start()
+        say(other.recv(4, socket.MSG_PEEK | socket.MSG_WAITALL))
+        threading.Timer(2, one.close).start()
+        say(len(other.recv(9, socket.MSG_PEEK | socket.MSG_WAITALL)))
+        time.sleep(3)
+
+
+def deadlocks():
+    """Two readers of a range both want to write it."""
+    file = open("lock", "w+")
+    child = os.fork()
+    fcntl.lockf(file, fcntl.LOCK_SH, 10)
+    time.sleep(2 if child else 1)
+    try:
+        fcntl.lockf(file, fcntl.LOCK_EX, 5, 5)
+        say("locked")
+        os._exit(0)
+    except OSError as error:
+        say(os.strerror(error.errno))
+    file.close()
+    os.wait()
+
+
 def uses_offsets():
     file = os.open("file", os.O_RDWR | os.O_CREAT)
     os.pwritev(file, [b"ab", b"cd"], 2, os.RWF_DSYNC)

@@ -321,6 +321,9 @@ TEST_F(Supervised, the_calls_of_stock_servers_behave_as_on_linux) {
     const std::pair<const char*, const char*> outputs[] = {
         {"handles_job_control", "SIGTSTP\nSIGTTIN\nSIGTTOU\n"},
         {"transfers_everything", "1000000\nTrue\n1000000\nTrue 999990\n65536\n"},
+        {"sends_a_whole_file", "8999995 5\nTrue\n8999995 9000000\nTrue\n"},
+        {"peeks_at_everything", "1 b'abcd'\n3 4\n6 b'ab'\n6 2\n"},
+        {"deadlocks", "2 Resource deadlock avoided\n2 locked\n"},
         {"uses_offsets", "3 bcd\n"},
         {"locks_a_range", "2 interrupted\n5 locked\n"},
         {"wakes_by_bits", "2 2\n3 1\n"}};

@@ -126,7 +126,7 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
     if (batch.error.name.empty()) {
         // Writes after an abort do not count as progress, because the application may be aborting
         // the same work again and again.
-        if (!account || !account->follows_abort()) progress_.on_progress(now, origin);
+        if (!account || !account->follows_abort()) progress_.on_progress(now, origin.copy);
         if (!account) return;
         account->on_acknowledged(batch.records, moment(now));
         return reading_.on_transactional_write(origin.copy, batch.partition, now);

@@ -70,12 +70,6 @@ public:
     void on_copy_ended(std::int32_t copy);
     /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
-    void on_progress(sim::Instant now, const RequestOrigin& origin) {
-        if (bookkeepers_.empty() || !origin.client.starts_with(bookkeepers_))
-            on_progress(now, origin.copy);
-    }
-    /// Makes the records of the clients whose names start with `prefix` count as no progress.
-    void ignore_bookkeepers(std::string_view prefix) { bookkeepers_ = prefix; }
     /// Returns true if the client has closed this connection, or its process has ended.
     bool has_left(const RequestOrigin& origin) const {
         return !connections_.contains(origin.socket);
@@ -141,7 +135,6 @@ private:
     std::optional<sim::Instant> first_held_;  // Since the last progress.
     sim::Duration delay_ = sim::Duration::zero();
     std::set<std::string> clients_;
-    std::string bookkeepers_;  // See ignore_bookkeepers().
     /// The connections, by socket. A connection is removed when the client closes it, but not when
     /// the cluster closes it.
     std::map<std::uint32_t, Connection> connections_;

@@ -42,7 +42,7 @@ void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange&
         }
     }
     if (fetched.to > reader.reached) reader.advanced = now;
-    if (fetched.to > reader.highest) progress_.on_progress(now.at, origin);
+    if (fetched.to > reader.highest) progress_.on_progress(now.at, origin.copy);
     reader.reached = std::max(reader.reached, fetched.to);
     reader.highest = std::max(reader.highest, fetched.to);
 }

@@ -37,7 +37,9 @@ class Connectors(ServeTest):
     def test_the_outbox_loses_rows_in_a_failover_only_if_it_tolerates_errors(self):
         self.fetch(EXAMPLES / "outbox")
         crash = '--set=fault=[{crash="leader(outbox.event.order-0)",at="3s",for="15s"}]'
-        self.assertIn("30 records from", self.run_assize(0, "serve", crash))
+        safe = self.run_assize(0, "serve", crash)
+        self.assertIn("30 records from", safe)
+        self.assertNotIn("connect-", safe)
         lossy = self.run_assize(1, "serve", crash, "--set=app.service.1.connectors=lossy.json")
         self.assertIn("DATA LOST", lossy)
 
@@ -79,7 +81,9 @@ class Connectors(ServeTest):
 
     def test_a_worker_runs_in_real_time(self):
         self.fetch(EXAMPLES / "outbox")
-        self.assertIn("30 records from", self.run_assize(0, "serve", clock=("--port=0",)))
+        output = self.run_assize(0, "serve", clock=("--port=0",))
+        self.assertIn("none of the 30 acknowledged records", output)
+        self.assertIn("30 records from", output)
 
 
 if __name__ == "__main__":

@@ -238,13 +238,15 @@ void AppEvidence::on_event(const sim::Event& event) {
                                  static_cast<int>(service - plan_->services.data()));
 }
 
-void AppEvidence::on_connect_batch(const ObservedBatch& batch,
-                                   const model::wire::RecordBatchView& view) {
+void AppEvidence::on_unchecked(std::string_view topic, const model::wire::RecordBatchView& view,
+                               std::int32_t copy) {
+    if (topic != kConnectConfigs && topic != kConnectStatus) return;
     const auto records = view.records();
+    if (!records) return;
     for (const model::wire::Record& record : *records) {
-        if (batch.partition.topic == kConnectConfigs) {
+        if (topic == kConnectConfigs) {
             connect_.on_config(record);
-        } else if (auto* failure = connect_.on_status(record, batch.copy)) {
+        } else if (auto* failure = connect_.on_status(record, copy)) {
             failure->event =
                 process_.simulation().emit(model::ConnectorFailed{failure->what, failure->reason},
                                            {.changed = sim::Changed::kYes});
@@ -258,9 +260,6 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
     const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
     const bool is_of_result = written_records_.contains(batch.partition.topic);
     if (batch.attempts > 1) return;
-    if (plan_ && first_worker_of(*plan_) &&
-        (batch.partition.topic == kConnectConfigs || batch.partition.topic == kConnectStatus))
-        on_connect_batch(batch, view);
     if (!plan && !is_of_result && !tables_.concerns(batch.partition.topic)) return;
     const bool is_input =
         sim::find_by(plan_->deliveries, batch.partition.topic, &DeliveryPlan::from) != nullptr;

@@ -77,6 +77,9 @@ public:
         return plan_ && !has_expected_outputs(*plan_) && !plan_->check &&
                history_.accepted().empty() && history_.processed().empty();
     }
+    /// Follows the topics of Kafka Connect. See Recorder::on_unchecked_batch().
+    void on_unchecked(std::string_view topic, const model::wire::RecordBatchView& view,
+                      std::int32_t copy);
     const TableEvidence& tables() const { return tables_; }
     const ConnectStatus& connect() const { return connect_; }
     checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
@@ -104,7 +107,6 @@ private:
         }
     };
 
-    void on_connect_batch(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
     std::string printable_line(std::int32_t listing, std::string_view line) const;
     /// Handles one line of the report. If the line is malformed, returns the expected format.
     std::optional<std::string_view> on_line(std::string_view line);

@@ -75,7 +75,7 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     const Plan& plan = clients.world().plan();
     AppPosition position;
     for (const monitor::TopicStatus& topic : status.topics) {
-        if (first_worker_of(*plan.app) && topic.name.starts_with(kConnectGroup)) continue;
+        if (!is_checked_topic(topic.name)) continue;
         std::vector<const monitor::GroupStatus*> groups;
         for (const monitor::GroupStatus& group : status.groups) {
             if (is_read_by(group, topic.name) && names_of_members(plan, group.name).empty())

@@ -223,10 +223,8 @@ std::optional<Input> AppWatch::end_by_timeout(const State& state) {
 void AppWatch::note_outputs(bool is_disturbed) {
     const sim::Instant now = clients_.world().simulation().now();
     std::int64_t outputs = clients_.application()->reported();
-    for (const ObservedProducer& each : clients_.recorder().producers()) {
-        // The workers of Kafka Connect name the clients of their own topics after their group.
-        if (!each.setup().name.starts_with(kConnectGroup)) outputs += each.acknowledged();
-    }
+    for (const ObservedProducer& each : clients_.recorder().producers())
+        outputs += each.acknowledged();
     if (std::exchange(outputs_, outputs) != outputs) {
         if (output_at_) longest_pause_ = std::max(longest_pause_, now - *output_at_);
         changed_at_ = busy_at_ = now;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <re2/re2.h>
 
-#include "reports/words/sentences.h"
 #include "scenarios/serve/app/error_lines.h"
 #include "scenarios/serve/app/record_identity.h"
 #include "sim/containers.h"
@@ -61,24 +60,17 @@ ConnectStatus::Failure* ConnectStatus::on_status(const model::wire::Record& reco
     if (!key.starts_with(kTaskKey) && !key.starts_with(kConnectorKey)) return nullptr;
     const std::string state = field_of(record, "state");
     running_.erase(key);
-    failures_.erase(key);
     if (state == "RUNNING") running_.insert(key);
-    if (state != "FAILED") return nullptr;
-    Failure& failure = failures_[key];
-    failure = {subject_of_key(key), reason_in_trace(field_of(record, "trace")), worker};
-    if (++failures_so_far_ == 1) first_failure_ = failure;
-    return &failure;
-}
-
-std::optional<std::string> ConnectStatus::past_failures_in_words() const {
-    if (failures_so_far_ == std::ssize(failures_)) return std::nullopt;
-    return fmt::format("Kafka Connect reported {}. In the first one, {} failed: {}",
-                       reports::count_of(failures_so_far_, "failure"), first_failure_->what,
-                       first_failure_->reason);
+    if (state != "FAILED") lasting_.erase(key);
+    // A worker sends the record again if its request fails.
+    if (state != "FAILED" || !lasting_.try_emplace(key, failures_.size()).second) return nullptr;
+    failures_.push_back({subject_of_key(key), reason_in_trace(field_of(record, "trace")), worker});
+    return &failures_.back();
 }
 
 void ConnectStatus::on_worker_ended(std::int32_t worker) {
-    std::erase_if(failures_, [&](const auto& each) { return each.second.worker == worker; });
+    std::erase_if(lasting_,
+                  [&](const auto& each) { return failures_[each.second].worker == worker; });
 }
 
 bool ConnectStatus::runs(const std::string& connector) const {

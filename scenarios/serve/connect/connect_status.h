@@ -2,21 +2,22 @@
 
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/wire/record.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios::serve {
 
-/// The group of the workers, and their topics.
+/// The group of the workers, and their topics. With these names, the topics are not checked (see
+/// is_checked_topic()), so their records are neither results nor progress of the system.
 inline constexpr std::string_view kConnectGroup = "_connect";
-inline constexpr std::string_view kConnectConfigs = "_connect-configs";
-inline constexpr std::string_view kConnectOffsets = "_connect-offsets";
-inline constexpr std::string_view kConnectStatus = "_connect-status";
+inline constexpr std::string_view kConnectConfigs = "__connect-configs";
+inline constexpr std::string_view kConnectOffsets = "__connect-offsets";
+inline constexpr std::string_view kConnectStatus = "__connect-status";
 
 /// The state of the connectors, according to the records that the workers send to their topics.
 /// Source: KafkaConfigBackingStore and KafkaStatusBackingStore in Kafka Connect.
@@ -31,7 +32,7 @@ public:
     };
 
     void on_config(const model::wire::Record& record);
-    /// Returns the failure that the record reports, or null.
+    /// Returns the failure that the record reports, or null if that is no news.
     Failure* on_status(const model::wire::Record& record, std::int32_t worker);
     /// Forgets the failures of the worker, because its tasks will be started again.
     void on_worker_ended(std::int32_t worker);
@@ -43,19 +44,19 @@ public:
     bool runs(const std::string& connector) const;
     /// Returns a task or a connector that has failed and was not started again, or null.
     const Failure* failure() const {
-        return failures_.empty() ? nullptr : &failures_.begin()->second;
+        return lasting_.empty() ? nullptr : &failures_[lasting_.begin()->second];
     }
-    /// Returns a sentence about the failures after which a task or a connector was started again.
-    std::optional<std::string> past_failures_in_words() const;
+    /// Returns all failures so far, in the order of time.
+    const std::vector<Failure>& failures() const { return failures_; }
+    bool has_restarted() const { return failures_.size() > lasting_.size(); }
 
 private:
-    std::int64_t failures_so_far_ = 0;
-    std::optional<Failure> first_failure_;
+    std::vector<Failure> failures_;
     std::set<std::string> registered_;
     std::map<std::string, std::int64_t> tasks_;  // Their number, by connector.
     // These two have the keys of the status topic.
     std::set<std::string> running_;
-    std::map<std::string, Failure> failures_;
+    std::map<std::string, std::size_t> lasting_;  // The values are indexes into `failures_`.
 };
 
 }  // namespace assize::scenarios::serve

@@ -12,6 +12,7 @@
 #include "model/events.h"
 #include "model/metadata/topic_name.h"
 #include "model/zookeeper/jute.h"
+#include "reports/words/sentences.h"
 #include "scenarios/plan/format/fault_json.h"
 #include "scenarios/plan/format/plan_file.h"
 #include "scenarios/run/run.h"
@@ -80,7 +81,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     world.simulation().trace().subscribe(*this);
     if (!world.plan().app) return;
     if (first_worker_of(*world.plan().app))
-        recorder_->activity().progress().ignore_bookkeepers(kConnectGroup);
+        recorder_->on_unchecked_batch(std::bind_front(&AppEvidence::on_unchecked, evidence_.get()));
     std::int32_t program = kFirstService;
     for (const ServicePlan& each : world.plan().app->services)
         recorder_->activity().add_service(each.process(), program++);
@@ -434,8 +435,13 @@ void RealClients::report(RunResult& result) const {
                 fmt::format("{} received commands such as {}", service, fmt::join(commands, ", ")));
         }
     }
-    if (auto failures = evidence_->connect().past_failures_in_words())
-        result.notes.push_back(std::move(*failures));
+    if (evidence_->connect().has_restarted()) {
+        const auto& failures = evidence_->connect().failures();
+        result.notes.push_back(
+            fmt::format("Kafka Connect reported {}. In the first one, {} failed: {}",
+                        reports::count_of(std::ssize(failures), "failure"), failures.front().what,
+                        failures.front().reason));
+    }
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());
     if (requests() == 0 && recorder_->producers().empty() &&

@@ -134,7 +134,10 @@ Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceReq
     std::map<model::TopicPartition, wire::RecordBatchView> batches;
     std::int64_t count = 0;
     for (const auto& [partition, batch] : batches_in(request, topics_)) {
-        if (!is_checked_topic(partition.topic)) continue;
+        if (!is_checked_topic(partition.topic)) {
+            if (on_unchecked_) on_unchecked_(partition.topic, batch, exchange.note.origin.copy);
+            continue;
+        }
         batches.insert_or_assign(partition, batch);
         count += batch.record_count();
     }

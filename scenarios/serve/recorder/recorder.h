@@ -77,6 +77,11 @@ public:
     using BatchObserver =
         std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
     void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
+    /// Sets a function that is called for each batch that is sent to a topic that is not checked.
+    /// It gets the topic, the batch and RequestOrigin::copy.
+    using UncheckedObserver =
+        std::function<void(std::string_view, const model::wire::RecordBatchView&, std::int32_t)>;
+    void on_unchecked_batch(UncheckedObserver observer) { on_unchecked_ = std::move(observer); }
     /// Sets a function that is called when a batch is acknowledged. For a transactional producer,
     /// it is called when the producer asks to commit the batch. It may be called more than once.
     void on_written(std::function<void(const ObservedBatch&)> observer) {
@@ -132,6 +137,7 @@ private:
     std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;
     BatchObserver on_batch_;
+    UncheckedObserver on_unchecked_;
     std::function<void(const ObservedBatch&)> on_written_;
     /// The acknowledged batches of each transactional producer since its last EndTxn request.
     std::map<std::string, std::vector<const ObservedBatch*>> uncommitted_;

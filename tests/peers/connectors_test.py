@@ -43,6 +43,13 @@ class Connectors(ServeTest):
         lossy = self.run_assize(1, "serve", crash, "--set=app.service.1.connectors=lossy.json")
         self.assertIn("DATA LOST", lossy)
 
+    def test_a_send_that_the_worker_gives_up_is_no_outage_until_the_end(self):
+        self.fetch(EXAMPLES / "outbox")
+        drop = '--set=fault=[{at="3s",for="15s",message={api="Produce",fate="drop"}}]'
+        output = self.run_assize(1, "serve", drop, "--set=app.service.1.connectors=lossy.json")
+        self.assertRegex(output, r" \d\.\d+ s A send of \S+ fails")
+        self.assertNotRegex(output, r"write to \S+ for \d{3} s")
+
     def test_a_second_worker_takes_over_the_task_of_a_crashed_one(self):
         self.fetch(EXAMPLES / "outbox")
         scenario = self.project / "scenario.toml"

@@ -242,13 +242,19 @@ private:
             of_key[{send.topic, send.key}] = send.partition;
         }
         const std::pair start{none_, state::Send()};
-        // No request shows when a real producer gives up. It has done so if it writes later
-        // records.
+        // No request shows when a real producer gives up, and the time after its last attempt is
+        // therefore a silence. If it writes later records, it has been waiting until then.
         std::map<std::uint32_t, sim::EventId> last_acknowledged;  // The send, by partition.
         for (const state::Send& send : sends) {
             if (clients_.back().is_real && send.ok())
                 last_acknowledged.insert_or_assign(send.partition, send.invoked);
         }
+        const auto latest_end = [&](const state::Send& send) {
+            if (!clients_.back().is_real || send.ok()) return sim::Instant::never();
+            const sim::EventId* later = sim::lookup(last_acknowledged, send.partition);
+            return times.of(later && send.invoked < *later ? *later
+                                                           : ledger_.sends().last_failure_of(send));
+        };
         for (const state::Send& send : sends) {
             if (!send.invoked_at_all()) continue;
             std::uint32_t partition =
@@ -261,10 +267,7 @@ private:
                 partition = ledger_.logs().at(partition).before;
             auto& [waits, last] =
                 streams.try_emplace({send.incarnation, send.topic, partition}, start).first->second;
-            const sim::EventId* later = sim::lookup(last_acknowledged, send.partition);
-            const bool is_abandoned = !send.ok() && later && send.invoked < *later;
-            add_send(waits.all, send, std::exchange(last, send), name, *this,
-                     is_abandoned ? times.of(*later) : sim::Instant::never());
+            add_send(waits.all, send, std::exchange(last, send), name, *this, latest_end(send));
             if (!clients_.back().is_real) add_pending_send(waits.unanswered, send, name, *this);
         }
         // Sends without a known partition are sorted last. They are measured together with all
@@ -310,9 +313,10 @@ private:
         }
         std::map<std::uint32_t, sim::Instant> acknowledged;  // The last time, by partition.
         for (const state::Send& send : ledger_.sends().of(producer)) {
-            if (!send.ok() || send.partition == state::kNoNumber) continue;
+            if (send.partition == state::kNoNumber) continue;
             sim::Instant& last =
                 acknowledged.try_emplace(send.partition, sim::Instant::origin()).first->second;
+            if (!send.ok()) continue;
             const TimeSpan gap{last, times.of(send.ended)};
             last = std::max(last, gap.to);
             if (gap.length() <= shortest) continue;

@@ -456,6 +456,7 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     const state::Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
+        const ProducerSetup* setup = run.setup().producer(name);
         std::set<std::uint32_t> errors_of_batches;
         for (const state::Send& send : ledger.sends().of(producer)) {
             if (!send.ok() && send.batch != state::kNoNumber) errors_of_batches.insert(send.error);
@@ -470,7 +471,8 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
                  .call = "send",
                  .error = error,
                  .topic = topic,
-                 .first = send.ended},
+                 .first =
+                     setup && setup->is_real ? ledger.sends().last_failure_of(send) : send.ended},
                 circumstance_of_send(name, send, errors_of_batches.contains(send.error), evidence));
         }
     }

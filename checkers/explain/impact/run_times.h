@@ -31,7 +31,7 @@ public:
                 model::PartitionRevoked, model::TransactionEndBegan, model::TransactionEnded,
                 model::ClientRejected, model::LoginFailed, model::ClientWaited,
                 model::ProducerFailed, model::ProducerIdObtained, model::TransactionStateChanged,
-                model::OffsetCommitEnded>>;
+                model::OffsetCommitEnded, model::ProducerBatchRetried>>;
 
     struct Absence {
         /// If the process is still absent, the span ends at the special value never().

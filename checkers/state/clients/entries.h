@@ -94,8 +94,9 @@ struct SentBatch {
     std::int64_t base_sequence = -1;
     sim::EventId first_sent = kNoEvent;
     sim::EventId last_sent = kNoEvent;
-    sim::EventId retried = kNoEvent;  // The first retry.
-    sim::EventId ended = kNoEvent;    // The event that acknowledged, failed or split the batch.
+    sim::EventId retried = kNoEvent;       // The first retry.
+    sim::EventId last_failure = kNoEvent;  // The end of the last attempt that has failed.
+    sim::EventId ended = kNoEvent;  // The event that acknowledged, failed or split the batch.
     std::optional<sim::Instant> in_flight_since = std::nullopt;
     /// If the batch failed, how long its last request had been waiting for a response.
     sim::Duration waited = sim::Duration::zero();

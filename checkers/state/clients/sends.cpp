@@ -143,6 +143,7 @@ void Sends::on(const model::ProducerBatchRetried& payload, const sim::Event& eve
     SentBatch* batch = batch_of(event, payload.batch);
     if (!batch) return;
     batch->in_flight_since.reset();
+    batch->last_failure = event.id;
     if (payload.error == "OUT_OF_ORDER_SEQUENCE_NUMBER") {
         const auto number = static_cast<std::uint32_t>(batch - batches_.data());
         out_of_order_.push_back({number, batch->last_broker, event.id});

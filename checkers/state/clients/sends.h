@@ -77,6 +77,13 @@ public:
     const SentBatch* batch_of(SendRef send) const {
         return at(send).batch == kNoNumber ? nullptr : &batches_[at(send).batch];
     }
+    /// Returns the last sign that a real producer was trying to write a record that it never got
+    /// acknowledged. No request shows when it gives up, so the send itself ends with its process.
+    sim::EventId last_failure_of(const Send& send) const {
+        const bool has_failed =
+            send.batch != kNoNumber && batches_[send.batch].last_failure != kNoEvent;
+        return has_failed ? batches_[send.batch].last_failure : send.ended;
+    }
     const std::vector<OutOfOrder>& out_of_order() const { return out_of_order_; }
     /// Calls visit(index in the batch, number of the send) for each known send in the batch.
     template <class Visit>

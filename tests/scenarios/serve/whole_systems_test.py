@@ -156,6 +156,21 @@ def handle(value):
                      "app.service.1.ready.port=8470")
 
 
+class Impact(Sessions):
+    def test_a_send_that_a_producer_gives_up_is_no_outage_until_the_end(self):
+        impatient = ('producer = Producer({**servers, "message.timeout.ms": 2000})\n'
+                     'handle = lambda value: send("invoices", value)')
+        drop = ('[[topic]]\nname = "invoices"\n[app]\n'
+                'identity = { orders = "key", invoices = "key" }\n'
+                'delivery = [{ from = "orders", to = "invoices", guarantee = "at-least-once", '
+                'within = "200s" }]\n[[fault]]\nfor = "60s"\n'
+                'when = { request = "OffsetCommit", by = "app", nth = 18 }\n'
+                'message = { api = "Produce", from = "app", fate = "drop" }\n')
+        verdict = self.consume(1, drop, impatient)
+        self.assertEqual(verdict["deliveries"][0]["lost"], 2)
+        self.assertNotRegex(self.text_of(verdict), r"write to \S+ for \d{3}")
+
+
 AGREEMENT = """
 [[app.agreement]]
 of = { command = "printf '%s'" }

@@ -123,7 +123,6 @@ VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const os::PrivateFolder
                                           .call_log = log_.parent_path() / kCallsFile,
                                           .free_calls = kFreeCallsOfCommand,
                                           .tracks_connections = true,
-                                          .slows_spinning = true,
                                           .wants_to_stop = is_session_ending});
         for (pollfd jobs{mailbox_.descriptor(), POLLIN, 0}; machine_; mailbox_.run_jobs())
             poll(&jobs, 1, -1);

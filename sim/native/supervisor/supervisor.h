@@ -38,9 +38,6 @@ struct SupervisorOptions {
     /// If true, the supervisor fills Supervisor::outside, keeps the programs from the machine's
     /// Unix domain sockets, and labels their connections for program_at().
     bool tracks_connections = false;
-    /// If true, a thread that only wakes itself and polls sleeps for growing times. The
-    /// clocks also follow the rules for applications, as ThreadLoop::reads_of_clock() says.
-    bool slows_spinning = false;
     /// Called regularly with the CPU time of the programs and of this process. Returns true if the
     /// caller wants to end the run. `patience` is then one second, so that the caller gets a turn.
     std::function<bool(sim::Duration cpu_time)> wants_to_stop = {};

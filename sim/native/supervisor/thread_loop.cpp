@@ -106,7 +106,6 @@ void ThreadLoop::run() {
 /// nothing.
 FreeReads ThreadLoop::reads_of_clock() const {
     constexpr std::int32_t kUsualReads = 2000, kFewReads = 16;
-    if (!guest_.supervisor.options.slows_spinning) return {kUsualReads, 0};
     return {thread_.calibration_left > 0 ? kFewReads : kUsualReads, kUsualReads};
 }
 

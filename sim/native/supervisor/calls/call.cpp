@@ -146,8 +146,7 @@ Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::
     }
     std::deque<EventLoop::Watch> watches;
     // A poll only naps, and looks again afterwards. That saves two system calls for each watch.
-    const bool needs_watches =
-        !guest.supervisor.options.slows_spinning || deadline.instant() > fiber.now();
+    const bool needs_watches = deadline.instant() > fiber.now();
     const auto is_ready = [&] {
         update_signal_descriptors(*this);
         if (poll(descriptors.data(), descriptors.size(), 0) > 0) return true;

@@ -32,7 +32,7 @@ void let_clock_advance(Call& call) {
     Thread& thread = call.thread;
     if (thread.calibration_left > 0) {
         --*thread.calibration_left;
-    } else if (call.guest.supervisor.options.slows_spinning) {
+    } else {
         thread.idle_calls = std::max(thread.idle_calls, kCallsBeforeLongNap);
     }
     call.wait(call.fiber.after(sim::Duration::zero()), [] { return false; });
@@ -44,7 +44,7 @@ CallResult give_clock(Call& call) {
 }
 
 CallResult give_date(Call& call) {
-    if (call.guest.supervisor.options.slows_spinning) let_clock_advance(call);
+    let_clock_advance(call);
     return give(call, 0, read_timeval(call, CLOCK_REALTIME));
 }
 

@@ -74,8 +74,7 @@ CallResult wait_on_futex(Call& call, sim::Deadline deadline) {
 /// lock again before a waiter runs, which no real scheduler keeps up for long.
 void let_waiters_run(Call& call) {
     constexpr int kPollsOfBusyLoop = 8;
-    const SupervisorOptions& options = call.guest.supervisor.options;
-    if (options.slows_spinning && call.thread.idle_calls + call.thread.spins >= kPollsOfBusyLoop)
+    if (call.thread.idle_calls + call.thread.spins >= kPollsOfBusyLoop)
         call.fiber.sleep(sim::Duration::microseconds(1));
 }
 
@@ -117,7 +116,7 @@ constexpr int kFreeSpins = 100;
 constexpr sim::Duration kLongestSpinStep = sim::Duration::milliseconds(10);
 
 void slow_down_if_spinning(Call& call) {
-    if (!call.guest.supervisor.options.slows_spinning || ++call.thread.spins <= kFreeSpins) return;
+    if (++call.thread.spins <= kFreeSpins) return;
     const auto step = sim::Duration::microseconds(50) * (call.thread.spins - kFreeSpins);
     call.fiber.sleep(std::min(step, kLongestSpinStep));
 }

@@ -46,8 +46,7 @@ public:
           loop(simulation, Clock::kVirtual),
           supervisor(loop, {.sockets = *os::make_private_folder(),
                             .call_log = *folder / "calls.gz",
-                            .patience = patience,
-                            .slows_spinning = true}) {
+                            .patience = patience}) {
         std::filesystem::create_directory(*folder / "disk");
     }
     ~Computer() { simulation.end(); }

@@ -11,7 +11,9 @@ namespace {
 void add_share_group(Episode& episode, Draws& draws) {
     Scenario& scenario = episode.scenario();
     scenario.cluster.config.insert(
-        {{"share.coordinator.state.topic.num.partitions", "2"},
+        // The default of 50 partitions does not fit into a small segment of the metadata log.
+        {{"offsets.topic.num.partitions", "2"},
+         {"share.coordinator.state.topic.num.partitions", "2"},
          {"share.coordinator.state.topic.replication.factor",
           std::to_string(std::min(scenario.cluster.brokers, 3))},
          {"group.share.min.heartbeat.interval.ms", "500"},

@@ -122,6 +122,14 @@ FeatureChances always(std::initializer_list<std::string> names) {
     return chances;
 }
 
+TEST(Swarm, a_share_group_has_a_small_topic_of_offsets) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+        const Plan plan = draw_plan(seed, {.features = always({"share_groups"})});
+        if (!plan.title.contains("a share group")) continue;
+        EXPECT_TRUE(plan.cluster.settings.contains("offsets.topic.num.partitions")) << seed;
+    }
+}
+
 TEST(Swarm, a_plan_has_each_operation_of_real_kafka_that_its_title_names) {
     for (const auto& [feature, words, action] :
          {std::tuple("tiered_storage", "tiered storage", "\nremote_store = "),

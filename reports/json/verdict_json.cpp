@@ -365,6 +365,7 @@ static void members(JsonMembers& json, RealTarget& target) {
     json.required("java", target.java);
     json.optional("jars_sha256", target.jars_sha256, !target.jars_sha256.empty());
     json.optional("warm_jvms", target.has_warm_jvms);
+    json.optional("unusual_errors", target.unusual_errors, !target.unusual_errors.empty());
     json.required("replayable", target.is_replayable);
     json.required("nodes_cpu_ns", target.nodes_cpu_ns);
     json.required("assize_cpu_ns", target.assize_cpu_ns);

@@ -56,6 +56,9 @@ struct RealTarget {
     /// The fingerprint of everything outside the plan that a run in virtual time depends on, by the
     /// name of the input. See docs/guides/real-kafka.md.
     std::map<std::string, std::string> environment = {};
+    /// The number of each kind of exception in the nodes' logs that Kafka does not expect. A key is
+    /// its class and its first frame in Kafka's code.
+    std::map<std::string, std::int64_t> unusual_errors = {};
 };
 
 /// A fault of the plan that did not start, did not finish, or hit nothing.

@@ -54,7 +54,7 @@ class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber 
 public:
     RealCluster(sim::Simulation& simulation, const Plan& plan, const Distribution& distribution,
                 Nodes& nodes, supervisor::EventLoop& loop, supervisor::Supervisor* supervisor,
-                std::vector<std::string>& notes);
+                std::vector<std::string>& notes, UnusualErrors& unusual);
     ~RealCluster() override;
 
     sim::Result<void, std::string> open_proxy();
@@ -128,6 +128,7 @@ private:
     const Distribution& distribution_;
     Nodes& nodes_;
     std::vector<std::string>& notes_;
+    UnusualErrors& unusual_;
     supervisor::EventLoop& loop_;
     supervisor::Supervisor* const supervisor_;
     PolledView view_;
@@ -154,13 +155,14 @@ private:
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
                          const Distribution& distribution, Nodes& nodes,
                          supervisor::EventLoop& loop, supervisor::Supervisor* supervisor,
-                         std::vector<std::string>& notes)
+                         std::vector<std::string>& notes, UnusualErrors& unusual)
     : simulation_(simulation),
       plan_(plan),
       config_(plan.cluster),
       distribution_(distribution),
       nodes_(nodes),
       notes_(notes),
+      unusual_(unusual),
       loop_(loop),
       supervisor_(supervisor),
       view_(loop_, config_, distribution, nodes.addresses()),
@@ -194,6 +196,7 @@ void RealCluster::emit_logged(const std::string& node) {
     const auto on_line = [&](std::string_view line) {
         if (logged_.contains(node)) logged_.at(node).take(line, simulation_.now(), emitter);
         errors_.on_line(node, line);
+        unusual_.on_line(line);
     };
     for (const NodeErrorLogged& each : tails_.at(node).read(on_line)) {
         simulation_.trace().emit(simulation_.now(), emitter, each, {.changed = sim::Changed::kYes});
@@ -445,9 +448,9 @@ std::vector<sim::Address> RealCluster::all_with(Service service) const {
 ClusterResult make_real_cluster(sim::Simulation& simulation, const Plan& plan,
                                 const Distribution& distribution, Nodes& nodes,
                                 supervisor::EventLoop& loop, supervisor::Supervisor* supervisor,
-                                std::vector<std::string>& notes) {
+                                std::vector<std::string>& notes, UnusualErrors& unusual) {
     auto made = std::make_unique<RealCluster>(simulation, plan, distribution, nodes, loop,
-                                              supervisor, notes);
+                                              supervisor, notes, unusual);
     TRY(made->open_proxy());
     return made;
 }

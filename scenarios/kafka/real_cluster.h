@@ -1,5 +1,6 @@
 #pragma once
 
+#include "scenarios/kafka/inside/unusual_errors.h"
 #include "scenarios/kafka/nodes/nodes.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/target/cluster_under_test.h"
@@ -19,6 +20,6 @@ inline constexpr const char* kClockFile = "clock.txt";
 ClusterResult make_real_cluster(sim::Simulation& simulation, const Plan& plan,
                                 const Distribution& distribution, Nodes& nodes,
                                 supervisor::EventLoop& loop, supervisor::Supervisor* supervisor,
-                                std::vector<std::string>& notes);
+                                std::vector<std::string>& notes, UnusualErrors& unusual);
 
 }  // namespace assize::scenarios::real

@@ -1,6 +1,7 @@
 #include "scenarios/kafka/real_run.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sys/resource.h>
 
 #include <algorithm>
@@ -131,6 +132,7 @@ private:
     std::optional<JavaClients> clients_;
     std::optional<ShareGroups> share_groups_;
     std::vector<std::string> notes_;
+    UnusualErrors unusual_;
 };
 
 sim::Result<void, std::string> RealRun::prepare() {
@@ -237,7 +239,7 @@ ClusterResult RealRun::make_cluster(sim::Simulation& simulation) {
         return make_model_cluster(simulation, plan_,
                                   [this](sim::Instant limit) { loop_->run_until(limit); });
     return make_real_cluster(simulation, plan_, kafka_, *nodes_, *loop_,
-                             supervisor_ ? &*supervisor_ : nullptr, notes_);
+                             supervisor_ ? &*supervisor_ : nullptr, notes_, unusual_);
 }
 
 RunResult RealRun::go() {
@@ -261,7 +263,12 @@ RunResult RealRun::go() {
 void RealRun::add_findings(RunResult& result) {
     target_.nodes_cpu_ns = (supervisor_ ? supervisor_->cpu_time : nodes_->cpu_time()).nanoseconds();
     target_.is_replayable = supervisor_ && supervisor_->is_repeatable;
+    target_.unusual_errors = unusual_.counts();
     result.target = target_;
+    if (!unusual_.counts().empty()) {
+        notes_.push_back(fmt::format("the nodes logged exceptions that Kafka does not expect: {}",
+                                     fmt::join(sim::keys_of(unusual_.counts()), ", ")));
+    }
     if (plan_.kafka.jars == Jars::kCoverage) {
         const std::string& release = plan_.on ? *plan_.on : *plan_.clients;
         result.coverage = hooks_.probes_of(sim::value_or(target_.jars_sha256, release, ""));

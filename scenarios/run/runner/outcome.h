@@ -122,6 +122,7 @@ struct Outcome {
     std::vector<std::int64_t> effective_faults = {};
     std::vector<std::string> held = {};             // The guarantees that were exercised, and held.
     std::vector<std::string> violated = {};         // Those with a violation, accepted or not.
+    std::vector<std::string> unusual_errors = {};   // The keys of RealTarget::unusual_errors.
     std::optional<Rerun> rerun = std::nullopt;      // Only for the runs of Reruns.
     std::shared_ptr<ProgramRun> program = nullptr;  // Only for the runs of a ProgramRunner.
 

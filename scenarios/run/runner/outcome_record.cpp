@@ -67,6 +67,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("effective_faults", outcome.effective_faults);
     json.required("held", outcome.held);
     json.required("violated", outcome.violated);
+    json.required("unusual_errors", outcome.unusual_errors);
     json.if_any("rerun", outcome.rerun);
 }
 // NOLINTEND(misc-use-anonymous-namespace)

@@ -230,6 +230,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     outcome.trace_hash = result.trace_hash;
     outcome.stats = result.stats;
     outcome.coverage = result.coverage;
+    if (result.target) outcome.unusual_errors = sim::keys_of(result.target->unusual_errors);
     outcome.run_impact = result.verdict.run_impact;
     outcome.advice = result.verdict.advice;
     outcome.has_random_faults = std::ranges::any_of(plan.faults, &FaultPlan::drawn);

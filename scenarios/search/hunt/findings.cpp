@@ -105,6 +105,10 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     }
     for (const std::string& effect : add_effects(result_, outcome))
         add_example(kEffectExample + effect, seed);
+    for (const std::string& error : outcome.unusual_errors) {
+        ++result_.unusual_errors[error];
+        add_example(kErrorExample + error, seed);
+    }
     const std::string file = options_.source.file(seed);
     if (result_.fired_in_scenarios.contains(file))
         result_.fired_in_scenarios[file] += std::ssize(outcome.fired);

@@ -166,6 +166,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("fired", result.fired);
     json.optional("fired_in_scenarios", result.fired_in_scenarios);
     json.optional("effects", result.effects);
+    json.optional("unusual_errors", result.unusual_errors, !result.unusual_errors.empty());
     json.optional("skipped_records", result.skipped_records);
     json.optional("has_random_faults", result.has_random_faults);
     json.if_any("sessions", result.sessions);

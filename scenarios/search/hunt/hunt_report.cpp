@@ -109,6 +109,7 @@ public:
         add_losses();
         add_other_effects();
         add_caveats();
+        add_unusual_errors();
         add_open_runs();
         if (result_.systematic)
             add_case_sections(document_, result_, options_.folder.value_or(options_.out),
@@ -415,6 +416,16 @@ private:
                                             reports::caveat_label(*each),
                                             as_sentence(each->summary), each->reference));
             add_example_run(kCaveatExample + id);
+        }
+    }
+
+    void add_unusual_errors() {
+        start_list("Unusual errors", result_.unusual_errors.size(),
+                   fmt::format("The nodes logged {} of exception that Kafka does not expect.",
+                               count_of(std::ssize(result_.unusual_errors), "kind")));
+        for (const auto& [error, count] : result_.unusual_errors) {
+            document_.paragraph(fmt::format("{}: {}.", runs(count), error));
+            add_example_run(kErrorExample + error);
         }
     }
 

@@ -184,6 +184,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.fired, part.fired);
     add_counts(into.fired_in_scenarios, part.fired_in_scenarios);
     add_counts(into.effects, part.effects);
+    add_counts(into.unusual_errors, part.unusual_errors);
     into.skipped_records += part.skipped_records;
     into.has_random_faults |= part.has_random_faults;
     into.trace_hash ^= part.trace_hash;

@@ -102,6 +102,7 @@ struct ExampleRun {
 inline constexpr const char* kLossExample = "loss";
 inline constexpr const char* kCaveatExample = "caveat: ";
 inline constexpr const char* kEffectExample = "effect: ";
+inline constexpr const char* kErrorExample = "error: ";
 
 /// Runs that had faults of one kind only.
 struct SingleFault {
@@ -172,7 +173,8 @@ struct HuntResult {
     std::map<std::string, std::int64_t> best_exit_codes = {};
     /// One example run for data loss, for each known cause of violations, and for each kind of
     /// inconclusive run. The keys are, respectively, kLossExample, kCaveatExample followed by the
-    /// id of the cause, and the keys of `open`. The keys of `effects` follow kEffectExample.
+    /// id of the cause, and the keys of `open`. The keys of `effects` follow kEffectExample, and
+    /// those of `unusual_errors` follow kErrorExample.
     std::map<std::string, ExampleRun> examples = {};
     /// For each guarantee that was exercised, the number of runs that violated it.
     std::map<std::string, std::int64_t> violations = {};
@@ -182,6 +184,8 @@ struct HuntResult {
     /// For each unsafe effect other than a loss, the number of runs that had it.
     std::map<std::string, std::int64_t> effects = {};
     std::int64_t skipped_records = 0;  // The total of all runs.
+    /// The number of runs with each of Outcome::unusual_errors.
+    std::map<std::string, std::int64_t> unusual_errors = {};
 };
 
 /// Returns why the runs of a hunt have not tested what it describes, or an empty string. A single

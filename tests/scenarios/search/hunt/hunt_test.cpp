@@ -1,5 +1,6 @@
 #include "scenarios/search/hunt/hunt.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -7,6 +8,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "scenarios/search/hunt/findings.h"
+#include "scenarios/search/hunt/hunt_report.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -128,6 +131,18 @@ TEST_F(HuntTest, has_its_failures_even_if_no_file_can_be_written) {
     EXPECT_EQ(result.kinds[0].plan_file, "");
     EXPECT_EQ(result.kinds[0].reproduce.substr(0, 20), "assize run x --seed ");
     EXPECT_FALSE(result.errors.empty());
+}
+
+TEST_F(HuntTest, lists_each_unusual_error_with_its_first_run) {
+    Findings findings(options_);
+    Outcome outcome = attempt(short_plan(1));
+    outcome.unusual_errors = {"NullPointerException in kafka.a.B.c"};
+    for (const std::uint64_t seed : {7U, 3U}) findings.add_fresh(seed, outcome);
+    HuntResult merged;
+    merge(merged, findings.result());
+    EXPECT_THAT(to_text(hunt_document(merged, {})),
+                testing::ContainsRegex("2 runs: NullPointerException in kafka.a.B.c.\n"
+                                       ".*assize run x --seed 3"));
 }
 
 TEST_F(HuntTest, ends_with_its_budget_or_when_interrupted) {

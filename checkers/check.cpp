@@ -414,6 +414,9 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
     verdict.command_failure = std::move(outside.command_failure);
     const std::size_t impacts_of_app = outside.impacts.size();
     count(verdict, decision, outside);
+    if (!outside.suspected_loss.empty() &&
+        !sim::find_by(verdict.run_impact.impacts, Impact::kLost, &ImpactTotal::impact))
+        verdict.unknowns.push_back(std::move(outside.suspected_loss));
     const bool is_harmed_by_app =
         impacts_of_app > 0 && impacts_of_app == verdict.run_impact.impacts.size();
     if (required.has_limits) verdict.limits = check_limits(run_, impact_collector_, *time_account_);

@@ -47,6 +47,8 @@ struct OutsideEvidence {
     std::vector<Advice> advice = {};
     std::vector<MissingCheck> missing_checks = {};
     std::vector<std::string> unknowns = {};
+    /// An entry for `unknowns` that is left out if the checkers find a loss, or empty.
+    std::string suspected_loss = {};
     std::optional<ClientsSummary> clients = std::nullopt;
     std::optional<CommandFailure> command_failure = std::nullopt;
     std::vector<ResultSummary> results = {};

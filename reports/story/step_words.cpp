@@ -231,6 +231,9 @@ constexpr StepWords kStepSentences[] = {
     // The end of the run.
     {model::PhaseBegan::kName, "", "the faults phase ends, and the cluster gets time to recover",
      kMinor},
+    {model::QuietCheckEnded::kName, "problem=",
+     "a check finds the cluster in order, and accounts for {records} acknowledged records"},
+    {model::QuietCheckEnded::kName, "", "a check finds that {problem}, which ends the faults"},
     {model::HealingEnded::kName, "", "the cluster has still not recovered"},
     {model::ConsumersAwaited::kName, "", "the run ends"},
     {model::SendsAwaited::kName, "", "the run ends"},

@@ -37,6 +37,7 @@ public:
             add(logged.front(), event_sentence(events_, logged.front()));
         add_client_error();
         add_deletion();
+        add_checks();
         story.about_steps = add_faults();
         add_followers();
         add_start_of_outage();
@@ -78,7 +79,7 @@ private:
     };
 
     void add(std::size_t event, EventSentence sentence) {
-        if (sentence.rank == StepRank::kNever) return;
+        if (sentence.rank == StepRank::kNever || event < first_event_) return;
         if (std::ranges::count(candidates_, event, &Candidate::event) > 0) return;
         candidates_.push_back({{.at_ns = events_.time(event) - events_.origin_ns,
                                 .sentence = std::move(sentence.text),
@@ -282,6 +283,24 @@ private:
         }
     }
 
+    /// Adds the check that has found a problem. If nobody knows which of many faults matter, the
+    /// story starts at the last check before the harm, because everything was in order then.
+    void add_checks() {
+        std::vector<std::size_t> checks = events_.of({model::QuietCheckEnded::kName});
+        if (checks.empty()) return;
+        if (!events_.text(checks.back(), &model::QuietCheckEnded::problem).empty())
+            add(checks.back(), event_sentence(events_, checks.back()));
+        std::erase_if(checks, [&, from = window().first](std::size_t each) {
+            return events_.time(each) > from;
+        });
+        if (checks.empty() || run_.needed_faults || events_.faults.size() <= kFewFaults) return;
+        first_event_ = checks.back();
+        std::erase_if(candidates_, [&](const Candidate& each) {
+            return each.step.at_ns + events_.origin_ns < events_.time(first_event_);
+        });
+        add(first_event_, event_sentence(events_, first_event_));
+    }
+
     void add_obstacles() {
         for (const checkers::Obstacle* each : main_obstacles(run_.verdict, headline_)) {
             const auto event = events_.log.find(each->first);
@@ -363,6 +382,7 @@ private:
         const auto [from, to] = window();
         std::vector<const Fault*> faults;
         for (const Fault& each : events_.faults) {
+            if (each.began < first_event_) continue;
             if (events_.time(each.began) <= to || headline_.tone == Tone::kGood)
                 faults.push_back(&each);
         }
@@ -443,6 +463,9 @@ private:
             for (const Fault* each : run_.needed_faults ? needed_faults() : active_faults())
                 remark_about(*each);
         }
+        std::erase_if(remarks_, [&](const auto& each) {
+            return events_.faults[each.first].began < first_event_;
+        });
         for (const auto& [place, remark] : remarks_) {
             const Fault* fault = &events_.faults[place];
             add(fault->began, {fault_sentence(events_, *fault, unreplicated_at(*fault) + remark),
@@ -531,6 +554,7 @@ private:
     const Headline& headline_;
     const StoryEvents& events_;
     std::vector<Candidate> candidates_;
+    std::size_t first_event_ = 0;  // Earlier events get no step.
     /// The faults that become steps, keyed by their index in `events_.faults`. Each value holds
     /// additional sentences for the fault's step, and can be empty.
     std::map<std::size_t, std::string> remarks_;

@@ -351,6 +351,9 @@ struct HealingPlan {
     bool operator==(const HealingPlan&) const = default;
 };
 
+/// The time for which a check of PhasePlan::checks waits for the cluster and its clients.
+inline constexpr sim::Duration kTimeOfQuietCheck = sim::Duration::seconds(20);
+
 struct PhasePlan {
     sim::Duration warm_up = sim::Duration::seconds(2);
     sim::Duration faults = sim::Duration::seconds(20);
@@ -358,6 +361,9 @@ struct PhasePlan {
     /// If this is set, the faults phase may end early. It ends this long after all faults have
     /// ended, all clients have started or left as planned, and the cluster has recovered.
     std::optional<sim::Duration> after_recovery = std::nullopt;
+    /// The times in the faults phase at which the run is checked, in ascending order (see
+    /// QuietChecks). The faults between two of these times are called a burst.
+    std::vector<sim::Duration> checks = {};
     bool operator==(const PhasePlan&) const = default;
 };
 

@@ -186,6 +186,7 @@ struct PhaseScenario {
     sim::Duration within = HealingPlan{}.within;
     std::optional<bool> heal_all_if_needed = std::nullopt;
     std::optional<sim::Duration> after_recovery = std::nullopt;
+    std::vector<sim::Duration> checks = {};
 
     bool operator==(const PhaseScenario&) const = default;
 };

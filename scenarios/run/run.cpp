@@ -15,6 +15,7 @@
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/run/final_read.h"
+#include "scenarios/run/quiet_checks.h"
 #include "scenarios/run/requirements.h"
 #include "scenarios/run/run_config.h"
 #include "scenarios/run/target/external_clients.h"
@@ -87,7 +88,6 @@ private:
     void prepare_faults();
     bool do_faults();
     bool spend_faults_phase();
-    bool find_living();
     bool heal();
     void await_operator(bool is_whole);
     void drain_pipelines();
@@ -132,6 +132,7 @@ private:
     std::unique_ptr<Topics> topics_;
     std::unique_ptr<Workloads> workload_;
     std::unique_ptr<FaultDriver> faults_;
+    std::unique_ptr<QuietChecks> quiet_checks_;
     std::unique_ptr<Drain> drain_;
     std::unique_ptr<FinalRead> final_read_;
     std::unique_ptr<CommittedRead> committed_read_;
@@ -299,9 +300,13 @@ bool Run::do_faults() {
 bool Run::spend_faults_phase() {
     const sim::Instant began = simulation_.now();
     sim::Instant end = began + plan_.phases.faults;
+    if (!plan_.phases.checks.empty() && !options_.external_clients)
+        quiet_checks_ =
+            std::make_unique<QuietChecks>(*world_, *operator_, *workload_, checkers_.run_state());
     const auto go_on_until = [&](const auto& holds) {
         while (simulation_.now() < end && !holds()) {
             if (!go_on(std::min(kStep, end - simulation_.now()))) return;
+            if (quiet_checks_) end = quiet_checks_->tend(end);
         }
     };
     if (options_.late_branch) {
@@ -315,35 +320,23 @@ bool Run::spend_faults_phase() {
         const RecoveryCheck recovery(*world_, {world_->nodes().begin(), world_->nodes().end()});
         go_on_until([&] {
             return simulation_.now() > workload_->last_change() && faults_->are_all_over() &&
-                   recovery.is_whole();
+                   recovery.is_whole() && (!quiet_checks_ || quiet_checks_->have_all_begun());
         });
         end = std::min(end, simulation_.now() + *plan_.phases.after_recovery);
     }
-    return spend_phase(end - simulation_.now());
-}
-
-/// Determines which nodes run after healing. All nodes run, unless the plan names a subset (the
-/// core).
-bool Run::find_living() {
-    const HealingPlan& healing = plan_.phases.healing;
-    if (healing.what == HealingPlan::What::kEverything) {
-        living_ = {world_->nodes().begin(), world_->nodes().end()};
-        return true;
-    }
-    const auto core = resolve_all(*world_, healing.core);
-    if (!core) {
-        give_up("phases.heal: " + core.error());
-        return false;
-    }
-    living_ = {core->begin(), core->end()};
-    return true;
+    if (!quiet_checks_) return spend_phase(end - simulation_.now());
+    go_on_until([] { return false; });
+    return !has_to_stop();
 }
 
 bool Run::heal() {
     begin(model::Phase::kHealing);
     const sim::Instant healed_at = simulation_.now();
     workload_->stop_sending();
-    if (!find_living()) return false;
+    auto living = nodes_after_healing(*world_);
+    if (!living) give_up("phases.heal: " + living.error());
+    if (!living) return false;
+    living_ = std::move(*living);
     faults_->heal(living_);
     world_->logins().heal();
     operator_->remove_quotas();
@@ -496,6 +489,7 @@ checkers::OutsideEvidence Run::evidence_so_far(bool is_complete,
         if (each.kind == RunError::Kind::kIdleFault) outside.unknowns.push_back(each.what);
     }
     if (faults_) outside.impacts = faults_->stuck();
+    if (quiet_checks_) quiet_checks_->add_problem(outside, !faults_->errors().empty());
     if (options_.external_clients) options_.external_clients->check_requests(outside);
     return outside;
 }
@@ -516,7 +510,8 @@ void Run::add_figures(RunResult& result) {
             if (each.is_optional) result.notes.push_back(each.what);
         }
     }
-    if (faults_ && (final_read_ || is_serving()))
+    const bool was_cut_short = quiet_checks_ && quiet_checks_->has_failed();
+    if (faults_ && (final_read_ || is_serving()) && !was_cut_short)
         std::ranges::move(faults_->errors(), std::back_inserter(result.errors));
     if (workload_) {
         result.stats.records_acked = workload_->acknowledged();

@@ -191,13 +191,19 @@ const DueDeletions::View& DueDeletions::view(std::uint32_t partition) const {
         const auto [start, at] = seen;
         view.sightings.push_back({start, event, limits(name, at, false), limits(name, at, true)});
     }
-    view.before_changes.clear();
+    view.before_changes = limits_before_changes(name);
+    return view;
+}
+
+std::vector<DueDeletions::Limits> DueDeletions::limits_before_changes(
+    const std::string& partition) const {
+    std::vector<Limits> all;
     for (const AdminRequest& each : setup_.admin_requests) {
         if (each.has_succeeded &&
-            (each.name == topic_of(name) || each.kind == RequestKind::kSetBrokerKey))
-            view.before_changes.push_back(limits(name, each.ended + kSettingsSettle, false));
+            (each.name == topic_of(partition) || each.kind == RequestKind::kSetBrokerKey))
+            all.push_back(limits(partition, each.ended + kSettingsSettle, false));
     }
-    return view;
+    return all;
 }
 
 /// Returns the timestamp from which brokers measure the age of the batch, relative to the run.
@@ -230,42 +236,60 @@ std::optional<EarlyDeletion> DueDeletions::of_record(std::uint32_t partition, st
     }
     if (!seen) return std::nullopt;
     if (!batch) return EarlyDeletion{"its age is unknown", seen->event, false};
-    const Limits& last = seen->limits;
+    return judge(*seen, all.before_changes, offset, *batch);
+}
+
+bool DueDeletions::is_too_early(std::uint32_t partition, std::int64_t offset,
+                                const state::SentBatch& batch) const {
+    if (!applies()) return false;
     const std::string& name = ledger_.partition_name(partition);
+    const Sighting now{offset + 1, clock_.last_event(), limits(name, clock_.now(), false),
+                       limits(name, clock_.now(), true)};
+    const auto early = judge(now, limits_before_changes(name), offset, batch);
+    return early && early->is_certain;
+}
+
+/// `earlier` has the limits just before each change of the settings took effect.
+std::optional<EarlyDeletion> DueDeletions::judge(const Sighting& seen,
+                                                 std::span<const Limits> earlier,
+                                                 std::int64_t offset,
+                                                 const state::SentBatch& batch) const {
+    const Limits& last = seen.limits;
+    const std::string& name = ledger_.partition_name(batch.partition);
     bool is_open = false;
     for (const AdminRequest& each : setup_.admin_requests) {
         if (each.kind != RequestKind::kDeleteRecords || each.name != name || each.began > last.at ||
             (each.before >= 0 && offset >= each.before))
             continue;
-        if (batch->first_sent_at <= each.ended) return std::nullopt;
+        if (batch.first_sent_at <= each.ended) return std::nullopt;
         is_open |= !each.has_succeeded;  // The request may have reached the leader later.
     }
-    const std::int64_t timestamp = timestamp_ms(*batch);
+    const std::int64_t timestamp = timestamp_ms(batch);
     const auto age_at = [&](sim::Instant at) {
         return sim::whole_ms(at.since_origin()) - timestamp;
     };
     const auto exceeds = [&](const Limits& each, std::int64_t clock_error_ms) {
-        if (each.at < batch->first_sent_at || each.at > last.at) return false;
+        if (each.at < batch.first_sent_at || each.at > last.at) return false;
         return offset < each.surplus_below ||
                (each.ms && age_at(each.at) + clock_error_ms + 1 >= *each.ms - *each.ms / 100);
     };
     const auto was_due = [&](std::int64_t clock_error_ms) {
-        return exceeds(last, clock_error_ms) ||
-               std::ranges::any_of(all.before_changes,
-                                   [&](auto& each) { return exceeds(each, clock_error_ms); });
+        return exceeds(last, clock_error_ms) || std::ranges::any_of(earlier, [&](auto& each) {
+                   return exceeds(each, clock_error_ms);
+               });
     };
     const std::string_view topic = topic_of(name);
     if (was_due(0) || ever_had(topic, "remote.log.delete.on.disable", "true")) return std::nullopt;
     // The size of a log is unknown if brokers compress it again, or if remote segments overlap.
     const auto codecs = values(topic, "compression.type", last.at, true);
-    is_open |= exceeds(seen->outdated, 0) ||
+    is_open |= exceeds(seen.outdated, 0) ||
                (last.bytes && (std::ranges::count(codecs, "producer") < std::ssize(codecs) ||
                                ever_had(topic, "remote.storage.enable", "true")));
     std::string why = last.ms ? fmt::format("it was at most {} old, with retention.ms={}",
                                             age_in_words(age_at(last.at)), *last.ms)
                               : "the topic has no limit on the age of records";
     if (last.bytes) why += fmt::format(", less than retention.bytes={} followed it", *last.bytes);
-    return EarlyDeletion{why + ", and no operator had deleted it", seen->event, !is_open,
+    return EarlyDeletion{why + ", and no operator had deleted it", seen.event, !is_open,
                          was_due(retention_.largest_clock_error_ms())};
 }
 

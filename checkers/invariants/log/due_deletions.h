@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,9 @@ public:
     /// `batch` carried the record, and may be null.
     std::optional<EarlyDeletion> of_record(std::uint32_t partition, std::int64_t offset,
                                            const state::SentBatch* batch) const;
+    /// Returns true if the record must still exist now, whatever clients cannot know.
+    bool is_too_early(std::uint32_t partition, std::int64_t offset,
+                      const state::SentBatch& batch) const;
     /// Returns std::nullopt if the settings let compaction remove records of the batch.
     std::optional<EarlyDeletion> of_compacted(const state::SentBatch* batch) const;
     /// Returns std::nullopt if an operator has asked to delete the topic.
@@ -77,6 +81,9 @@ private:
                                     bool with_replaced) const;
     Limits limits(const std::string& partition, sim::Instant at, bool with_replaced) const;
     const View& view(std::uint32_t partition) const;
+    std::vector<Limits> limits_before_changes(const std::string& partition) const;
+    std::optional<EarlyDeletion> judge(const Sighting& seen, std::span<const Limits> earlier,
+                                       std::int64_t offset, const state::SentBatch& batch) const;
     std::int64_t timestamp_ms(const state::SentBatch& batch) const;
 
     const RunConfig& setup_;

@@ -53,10 +53,7 @@ public:
     void check_response(const OffsetsOfOperator::Response& response) {
         const CommitRequest* acknowledged = nullptr;
         for (const CommitRequest& each : requests_) {
-            // Transactional commits are ignored, because the producer is told about their success
-            // before the offsets take effect.
-            if (each.ok() && each.ended < response.asked && each.transaction == state::kNoNumber)
-                acknowledged = &each;
+            if (is_due_in(response, each)) acknowledged = &each;
         }
         if (!acknowledged) return;
         if (!response.offset) {
@@ -85,6 +82,16 @@ public:
     }
 
 private:
+    bool is_due_in(const OffsetsOfOperator::Response& response, const CommitRequest& commit) const {
+        if (!commit.ok()) return false;
+        if (commit.transaction == state::kNoNumber) return commit.ended < response.asked;
+        // The producer is told about its commit before the offsets take effect, and only a request
+        // for stable offsets waits for that.
+        const state::Transaction& sent_in = run_.ledger().transactions().all()[commit.transaction];
+        return response.is_stable && sent_in.is_reported(state::Transaction::End::kCommit) &&
+               sent_in.ended < response.asked;
+    }
+
     /// An old offset expires only while no member of the group has a partition of its topic. In a
     /// classic group, that must have lasted for offsets.retention.minutes. A member that has lost
     /// its partition may have been removed long before it noticed, so it does not count.
@@ -174,8 +181,8 @@ void OffsetsOfOperator::on_event(const Events& event) {
         auto& responses =
             responses_[{std::string(fetched->group), std::string(fetched->partition)}];
         if (!responses.empty() && responses.back().offset == fetched->offset) responses.pop_back();
-        responses.push_back(
-            {callers_[event.emitter->process].responded, fetched->offset, event.id, event.at});
+        responses.push_back({callers_[event.emitter->process].responded, fetched->offset, event.id,
+                             event.at, fetched->require_stable});
     }
 }
 

@@ -39,6 +39,7 @@ public:
         std::optional<std::int64_t> offset;
         sim::EventId event;
         sim::Instant at;
+        bool is_stable = false;  // True if the coordinator has waited for pending transactions.
     };
 
 private:

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/client/admin/admin_requests.h"
+#include "model/client/consumer/completed_fetch.h"
 #include "model/client/versions.h"
 #include "model/wire/messages/alter_partition_reassignments.h"
 #include "model/wire/messages/create_partitions.h"
@@ -153,6 +154,33 @@ AdminResult<Offset> Admin::delete_records(sim::Fiber& fiber, const TopicPartitio
         const auto reported = TRY(first_partition(response.topics));
         return Offset(reported.low_watermark);
     });
+}
+
+AdminResult<WholeLog> Admin::read_log(sim::Fiber& fiber, const TopicPartition& partition) {
+    constexpr std::int16_t kLastFetchWithNames = 12;
+    constexpr std::int32_t kBytesAtOnce = 256 * 1024;
+    Offset next = TRY(first_offset(fiber, partition));
+    std::optional<WholeLog> log;
+    while (!log || next < log->high_watermark) {
+        wire::FetchRequest request{.max_bytes = kBytesAtOnce};
+        request.topics.push_back({.topic = partition.topic});
+        request.topics.front().partitions.push_back({.partition = partition.partition,
+                                                     .fetch_offset = next.value(),
+                                                     .partition_max_bytes = kBytesAtOnce});
+        const auto response = TRY(ask_leader(fiber, partition, request, kLastFetchWithNames));
+        const auto fetched = TRY(first_partition(response.responses));
+        if (!log) log = {next, Offset(fetched.last_stable_offset), Offset(fetched.high_watermark)};
+        CompletedFetch batches(fetched.records.value_or(wire::Bytes()), next, std::nullopt, true);
+        for (;;) {
+            const auto records = batches.take(kBytesAtOnce);
+            if (!records) return admin_failure(records.error());
+            if (records->empty()) break;
+            log->records.insert(log->records.end(), records->begin(), records->end());
+        }
+        // Compaction can remove the last batches below the high watermark.
+        if (std::exchange(next, batches.position()) == batches.position()) break;
+    }
+    return std::move(*log);
 }
 
 AdminResult<Offset> Admin::first_offset(sim::Fiber& fiber, const TopicPartition& partition) {

@@ -18,6 +18,7 @@
 #include "model/types.h"
 #include "model/wire/error_code.h"
 #include "model/wire/messages/metadata.h"
+#include "model/wire/record.h"
 #include "sim/fiber.h"
 #include "sim/network/address.h"
 #include "sim/random.h"
@@ -57,6 +58,14 @@ struct DescribedPartition {
 struct ListedOffset {
     Offset offset;
     std::optional<LeaderEpoch> leader_epoch;
+};
+
+/// The records of a partition below its high watermark, including the aborted ones.
+struct WholeLog {
+    Offset start;
+    Offset last_stable;
+    Offset high_watermark;
+    std::vector<wire::Record> records = {};
 };
 
 /// The replicas that can become leader.
@@ -169,6 +178,8 @@ public:
     std::map<TopicPartition, Offset> list_offsets(sim::Fiber& fiber,
                                                   const std::set<std::string>& topics,
                                                   std::int64_t timestamp);
+    /// Fetches a whole partition from its leader. Departs: Kafka's admin client cannot fetch.
+    AdminResult<WholeLog> read_log(sim::Fiber& fiber, const TopicPartition& partition);
 
     /// Sets one key, or resets it to its default.
     AdminResult<void> alter_config(sim::Fiber& fiber, ConfigTarget resource, std::string_view name,

@@ -184,7 +184,8 @@ Scenario as_scenario(const Plan& plan) {
                    .within = plan.phases.healing.within,
                    .heal_all_if_needed =
                        plan.phases.healing.heal_all_if_needed ? std::optional(true) : std::nullopt,
-                   .after_recovery = plan.phases.after_recovery},
+                   .after_recovery = plan.phases.after_recovery,
+                   .checks = plan.phases.checks},
         .faults = plan.faults,
         .expect = plan.expect,
         .expected_caveats = plan.expected_caveats,

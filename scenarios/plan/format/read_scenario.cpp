@@ -122,6 +122,7 @@ void fit_faults_phase(Scenario& scenario) {
         if (event && each.lasts)
             scenario.phases.faults = std::max(scenario.phases.faults, usual + event->then + lasts);
     }
+    std::ranges::for_each(scenario.phases.checks, fit);
     for (const RandomFaults& each : scenario.random_faults) fit(each.lasts.most);
     for (const ProducerScenario& each : scenario.producers) {
         if (each.starts) fit(*each.starts);

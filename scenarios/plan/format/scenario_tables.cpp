@@ -285,7 +285,34 @@ Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
             "after_recovery",
             "end the faults phase early, this long after all faults have ended and the cluster has "
             "recovered; default: never"),
+        field<&P::checks, TimesCodec>(
+            "checks",
+            "the times at which the cluster must recover within 20 s and have all records; a check "
+            "that fails ends the faults; default: none"),
     };
+}
+
+void validate_table(ParseContext& context, const Value& value, PhaseScenario& phases) {
+    if (phases.checks.empty()) return;
+    std::ranges::sort(phases.checks);
+    const SourceLocation location = location_of(value, "checks");
+    validate_time(context, location, phases.checks.back());
+    context.validate_later(location, [](const Scenario& scenario) -> std::string {
+        if (scenario.app) return "'checks' needs simulated clients, and not [app]";
+        std::map<std::string, bool> has_member;
+        const auto add = [&](const std::string& group, const std::vector<sim::Duration>& joins) {
+            has_member[group] |=
+                joins.empty() || std::ranges::min(joins) < scenario.phases.checks[0];
+        };
+        for (const ConsumerScenario& each : scenario.consumers)
+            add(each.group.value_or(""), each.joins);
+        for (const PipelinePlan& each : scenario.pipelines) add(each.group, each.joins);
+        for (const auto& [group, has] : has_member) {
+            if (!has)
+                return "the first check comes before any member joins the group '" + group + "'";
+        }
+        return "";
+    });
 }
 
 Fields<ReseedPlan> fields_of(TableOf<ReseedPlan>) {

@@ -142,6 +142,7 @@ void validate_table(ParseContext& context, const Value& value, ProducerScenario&
 void validate_table(ParseContext& context, const Value& value, ConsumerScenario& consumer);
 void validate_table(ParseContext& context, const Value& value, PipelinePlan& pipeline);
 void validate_table(ParseContext& context, const Value& value, FaultTable& fault);
+void validate_table(ParseContext& context, const Value& value, PhaseScenario& phases);
 void validate_table(ParseContext& context, const Value& value, SchedulePlan& schedule);
 void validate_table(ParseContext& context, const Value& value, RandomFaults& faults);
 void validate_table(ParseContext& context, const Value& value, HuntScenario& hunt);

@@ -24,24 +24,6 @@ struct OffsetReader {
     std::set<model::TopicPartition> seen = {};
 };
 
-/// Emits an event for each committed offset that the admin client has read. Normally the group
-/// coordinator emits these events, but in some runs the checkers cannot see the coordinator. The
-/// events have coordinator_epoch -1, because a client does not know that epoch.
-void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetReader& reader,
-                   const model::client::Offsets& offsets) {
-    for (const auto& each : offsets) reader.seen.insert(each.first);
-    for (const model::TopicPartition& partition : reader.seen) {
-        const std::string name = to_string(partition);
-        model::CommittedOffsetFetched event{.group = read.group,
-                                            .partition = name,
-                                            .offset = std::nullopt,
-                                            .coordinator_epoch = -1,
-                                            .require_stable = read.require_stable};
-        if (offsets.contains(partition)) event.offset = offsets.at(partition).offset.value();
-        fiber.incarnation().emit(event, {.changed = sim::Changed::kNo});
-    }
-}
-
 constexpr FaultWords kSlowProcessingWords{
     "slow $1 down by $2 per record", "slow consumer",
     "$1 slow(s) down(for), and need(s) $2 longer for each record"};
@@ -65,16 +47,11 @@ constexpr FaultWords kReadOffsetsWords{"read the offsets of $1 every $2", "opera
                                        "a monitoring tool reads the offsets of group $1 every $2"};
 
 EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
-    const auto stable = read.require_stable ? model::client::StableOffsets::kYes
-                                            : model::client::StableOffsets::kNo;
     const auto reader = std::make_shared<OffsetReader>();
-    const auto go_on_reading = [reader, read, stable, sees_nodes = tools.sees_nodes](
+    const auto go_on_reading = [reader, read, sees_nodes = tools.sees_nodes](
                                    sim::Fiber& fiber, model::client::Admin& admin) {
         while (!reader->stopped) {
-            if (const auto offsets = admin.group_offsets(fiber, read.group, stable)) {
-                reader->responses += 1;
-                if (!sees_nodes) state_offsets(fiber, read, *reader, *offsets);
-            }
+            reader->responses += fetch_offsets(fiber, admin, read, sees_nodes, reader->seen);
             fiber.sleep(read.every);
         }
     };

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/events.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/plan/topology.h"
 #include "sim/sync/condition.h"
@@ -34,6 +35,26 @@ void Operator::begin(Job job) {
         job(fiber, admin);
         jobs_ -= 1;
     });
+}
+
+bool fetch_offsets(sim::Fiber& fiber, model::client::Admin& admin, const fault::ReadOffsets& read,
+                   bool sees_nodes, std::set<model::TopicPartition>& known) {
+    using enum model::client::StableOffsets;
+    const auto offsets = admin.group_offsets(fiber, read.group, read.require_stable ? kYes : kNo);
+    if (!offsets || sees_nodes) return offsets.has_value();
+    for (const auto& each : *offsets) known.insert(each.first);
+    for (const model::TopicPartition& partition : known) {
+        const std::string name = to_string(partition);
+        // A client does not know the coordinator's epoch.
+        model::CommittedOffsetFetched event{.group = read.group,
+                                            .partition = name,
+                                            .offset = std::nullopt,
+                                            .coordinator_epoch = -1,
+                                            .require_stable = read.require_stable};
+        if (offsets->contains(partition)) event.offset = offsets->at(partition).offset.value();
+        fiber.incarnation().emit(event, {.changed = sim::Changed::kNo});
+    }
+    return true;
 }
 
 void Operator::set_quotas() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <vector>
 
 #include "checkers/core/run_config.h"
@@ -69,6 +70,12 @@ private:
     sim::Mutex passwords_;
     int jobs_ = 0;
 };
+
+/// Fetches the committed offsets of a group, and returns false if that fails. If the checkers
+/// cannot see the coordinator, which normally does that, emits an event for each partition in
+/// `known`. The partitions of the response are added to `known` first.
+bool fetch_offsets(sim::Fiber& fiber, model::client::Admin& admin, const fault::ReadOffsets& read,
+                   bool sees_nodes, std::set<model::TopicPartition>& known);
 
 /// Sets the rate limits that `quota` specifies, and removes the limits that it does not specify.
 model::client::AdminResult<void> set_quota(sim::Fiber& fiber, model::client::Admin& admin,

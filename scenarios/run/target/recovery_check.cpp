@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "model/broker/broker.h"
+#include "scenarios/run/target/fault_targets.h"
 
 namespace assize::scenarios {
 
@@ -63,6 +64,14 @@ bool has_dead_successor(const World& world) {
 }
 
 }  // namespace
+
+sim::Result<std::set<std::string>, std::string> nodes_after_healing(const World& world) {
+    const HealingPlan& healing = world.plan().phases.healing;
+    if (healing.what == HealingPlan::What::kEverything)
+        return std::set<std::string>(world.nodes().begin(), world.nodes().end());
+    const Names core = TRY(resolve_all(world, healing.core));
+    return std::set<std::string>(core.begin(), core.end());
+}
 
 RecoveryCheck::RecoveryCheck(const World& world, std::set<std::string> living)
     : world_(world), living_(std::move(living)) {}

@@ -11,6 +11,10 @@
 
 namespace assize::scenarios {
 
+/// Returns all nodes, unless the plan heals only a subset (the core).
+/// Fails: A target of the core selects no process.
+sim::Result<std::set<std::string>, std::string> nodes_after_healing(const World& world);
+
 /// Checks whether the cluster has recovered after healing.
 class RecoveryCheck {
 public:

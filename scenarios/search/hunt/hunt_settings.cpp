@@ -394,6 +394,7 @@ Plan with_present_settings(Plan saved, Plan present) {
                 std::tie(saved.on, saved.clients, saved.kafka, saved.seed, saved.faults);
             present.phases.faults = std::max(present.phases.faults, saved.phases.faults);
             present.phases.after_recovery = saved.phases.after_recovery;
+            present.phases.checks = saved.phases.checks;
             return present;
         }
     }

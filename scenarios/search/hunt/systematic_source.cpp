@@ -35,6 +35,12 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
         return budget && seconds_left() <= 0;
     };
     const PlanSource own = options.source;
+    if (!own.plan(options.seed).phases.checks.empty()) {
+        return sim::Failure(LoadError{
+            ExitCode::kUsage,
+            "--systematic adds a fault at each step, but phases.checks needs stretches without "
+            "faults; add --set 'phases.checks=[]'"});
+    }
     CaseResults& results = options.systematic->cases;
     auto listed =
         list_cases(own.plan(options.seed), own.endless_producers, static_cast<int>(results.depth),

@@ -92,6 +92,21 @@ class Causes(unittest.TestCase):
                                     capture_output=True, text=True, check=False)
         return " ".join((answer.stdout + answer.stderr).split())
 
+    def test_a_story_of_many_faults_starts_at_the_last_check_that_passed(self):
+        pauses = "".join(f'[[fault]]\npause = "broker-3"\nat = "{at}s"\nfor = "100ms"\n'
+                         for at in range(1, 9))
+        loss = ('[[fault]]\ncut = { from = ["leader(orders-0)"], to = ["brokers"] }\nat = "20s"\n'
+                'for = "2s"\n[[fault]]\npower_loss = "leader(orders-0)"\nat = "21s"\nfor = "5s"\n')
+        said = self.said(pauses + loss, "--set=phases.faults=40s", '--set=phases.checks=["15s"]',
+                         "--set=producer.0.config.acks=1", "--max-rerun-events=0")
+        self.assertRegex(said, r"\ADATA LOST.* What happened 1 15\.\d+ s A check finds the cluster")
+        self.assertNotIn("freezes", said)
+
+    def test_checks_need_a_member_in_each_group(self):
+        late = '[[consumer]]\ntopics = ["orders"]\ngroup = "late"\njoins = "900ms"\n'
+        self.assertIn("the first check comes before any member joins the group 'late'",
+                      self.said(late, '--set=phases.checks=["500ms"]'))
+
     def test_brokers_log_in_as_their_file_says_and_a_note_names_what_is_added(self):
         right = self.said("", login='username="admin" password="right"')
         self.assertRegex(right, r"\APASSED: ")

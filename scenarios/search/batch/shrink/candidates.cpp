@@ -11,7 +11,8 @@ namespace assize::scenarios {
 namespace {
 
 /// The simplifications that shorten a plan. They make all later runs of the shrinker faster.
-constexpr Simplification kShortenings[]{{end_earlier}, {begin_earlier}, {send_less}};
+constexpr Simplification kShortenings[]{
+    {end_at_check}, {remove_bursts}, {end_earlier}, {begin_earlier}, {send_less}};
 
 constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .runs_plan = true},
                                            {simplify_clients},

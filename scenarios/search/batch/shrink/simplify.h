@@ -22,6 +22,11 @@ struct Simplification {
 
 // --- Time. (simplify_time.cpp)
 
+/// Ends the faults phase at each of its checks, the earliest first.
+std::vector<Plan> end_at_check(const Plan& plan);
+/// Removes bursts of faults together with their time, and the checks after them. The later bursts
+/// move earlier.
+std::vector<Plan> remove_bursts(const Plan& plan);
 /// Ends the faults phase earlier, and removes the faults and sends that come after the new end.
 std::vector<Plan> end_earlier(const Plan& plan);
 /// Shortens the warm-up and the time before the first fault.

@@ -100,6 +100,35 @@ Plan ended_at(Plan plan, Duration end) {
         return at && at->at >= end;
     });
     drop_sends(plan, Duration::zero(), plan.phases.warm_up + end);
+    std::erase_if(plan.phases.checks, [end](Duration at) { return at >= end; });
+    return plan;
+}
+
+/// Returns the plan without the period (from, to] of its faults phase. A SendRule only ends
+/// earlier.
+Plan without_period(Plan plan, Duration from, Duration to) {
+    const auto is_inside = [=](Duration at) { return from < at && at <= to; };
+    const auto move = [=](Duration& at) { at = at > to ? at - (to - from) : std::min(at, from); };
+    std::erase_if(plan.faults, [&](const FaultPlan& fault) {
+        const auto* start = std::get_if<AtTime>(&fault.begins);
+        return start && is_inside(start->at);
+    });
+    for (FaultPlan& fault : plan.faults) {
+        auto* start = std::get_if<AtTime>(&fault.begins);
+        move(start ? start->at : std::get<AtEvent>(fault.begins).since);
+    }
+    std::erase_if(plan.phases.checks, is_inside);
+    std::ranges::for_each(plan.phases.checks, move);
+    move(plan.phases.faults);
+    each_client_time(plan, move);
+    const Duration warm_up = plan.phases.warm_up;
+    for (ProducerPlan& producer : plan.producers) {
+        std::erase_if(producer.sends, [&](auto& each) { return is_inside(each.at - warm_up); });
+        for (SendPlan& send : producer.sends) {
+            if (send.at - warm_up > to) send.at -= to - from;
+        }
+    }
+    drop_sends(plan, Duration::zero(), warm_up + plan.phases.faults);
     return plan;
 }
 
@@ -111,6 +140,8 @@ Plan begun_earlier(Plan plan, Duration by) {
         if (auto* at = std::get_if<AtTime>(&fault.begins)) at->at -= by;
     }
     each_client_time(plan, [by](Duration& at) { at = std::max(Duration::zero(), at - by); });
+    std::erase_if(plan.phases.checks, [by](Duration at) { return at < by; });
+    for (Duration& at : plan.phases.checks) at -= by;
     send_earlier(plan, by);
     return plan;
 }
@@ -143,6 +174,33 @@ std::vector<Duration> begin_times(const Plan& plan) {
 }
 
 }  // namespace
+
+std::vector<Plan> end_at_check(const Plan& plan) {
+    std::vector<Plan> plans;
+    for (const Duration check : plan.phases.checks) {
+        if (check == plan.phases.checks.back()) break;
+        Plan& shorter = plans.emplace_back(ended_at(plan, check + 1_s));
+        each_client_time(shorter, [check](Duration& at) { at = std::min(at, check); });
+    }
+    return plans;
+}
+
+std::vector<Plan> remove_bursts(const Plan& plan) {
+    const std::vector<Duration>& checks = plan.phases.checks;
+    std::vector<Plan> plans;
+    // The last burst stays, because the failure shows after it. So do the records before the first
+    // fault, which may be the ones that are harmed.
+    const std::vector<Duration> times = begin_times(plan);
+    if (checks.size() < 2 || times.empty()) return plans;
+    const Duration start = std::min(std::ranges::min(times) - 1_ms, checks.front());
+    for (std::size_t size = checks.size() - 1; size > 0; size /= 2) {
+        for (std::size_t first = 0; first + size < checks.size(); first += size) {
+            const Duration from = first > 0 ? checks[first - 1] : std::max(start, 0_s);
+            plans.push_back(without_period(plan, from, checks[first + size - 1]));
+        }
+    }
+    return plans;
+}
 
 std::vector<Plan> end_earlier(const Plan& plan) {
     const Duration now = plan.phases.faults;

@@ -28,7 +28,8 @@ void StallPlaces::add(const std::vector<real::CodePlace>& places,
 }
 
 void StallPlaces::add_stalls(Plan& plan, int most) const {
-    if (unvisited_.empty()) return;
+    // A stall could start in the middle of a check.
+    if (unvisited_.empty() || !plan.phases.checks.empty()) return;
     Draws draws(sim::Random(plan.seed).split("stalls"));
     const auto any_of = [&](const auto& all) {
         return all[static_cast<std::size_t>(draws.number(0, static_cast<int>(all.size()) - 1))];

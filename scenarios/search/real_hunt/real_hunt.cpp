@@ -55,7 +55,12 @@ struct ScreenedSource {
             // The seeds are far from those of other runs, and select the same scenario file.
             Plan plan = source.plan(seed + (i * files << 41U));
             plan.seed = seed;
+            // The first plan decides whether the run is long. A long run is not screened, because
+            // the model lacks most of the files and periodic tasks that it is about.
+            const bool is_long = plan.scenario == kSwarmPath && !plan.phases.checks.empty();
+            if (is_long && i > 0) continue;
             const std::string why = fit_to(parts, plan);
+            if (is_long && why.empty()) return {plan};
             if (i == 0) std::tie(unfit, rejection) = std::tie(plan, why);
             if (why.empty() && !sim::contains(plans, plan)) plans.push_back(plan);
         }
@@ -276,6 +281,12 @@ HuntSettings with_real_swarm(HuntSettings settings, const RealParts& parts) {
     std::vector<std::string> first{"phases.faults=30s", "features.security=0%"};
     // Without the nodes' events, a run in which a topic is created again is never decided.
     if (parts.on) first.emplace_back("features.recreation=0%");
+    // Long runs then take about half of the time. A user who shapes the runs gets short ones.
+    const auto shapes_runs = [](const std::string& each) {
+        return each.starts_with("phases.") || each.starts_with("features.");
+    };
+    if (parts.on && !settings.compare && std::ranges::none_of(settings.settings, shapes_runs))
+        first.emplace_back("features.long_run=30%");
     if (is_release_at_least(parts.nodes_version, 4, 0))
         first.insert(first.end(), {"cluster.zookeepers=0", "features.rare_paths=100%"});
     if (is_release_at_least(parts.nodes_version, 4, 1))

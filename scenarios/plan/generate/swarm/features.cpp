@@ -54,6 +54,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::defaults, "defaults", "default settings", 30},
     {&Features::default_timeouts, "default_timeouts", "default timeouts", 5},
     {&Features::rolling_restart, "rolling_restart", "a rolling restart", 3},
+    {&Features::long_run, "long_run", "bursts of faults", 0},
 });
 
 }  // namespace
@@ -84,9 +85,12 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
     return features;
 }
 
+const sim::Chance* chance_of(bool Features::* feature, const FeatureChances& chances) {
+    return sim::lookup(chances, std::ranges::find(kFeatures, feature, &Feature::is_used)->name);
+}
+
 bool is_turned_off(bool Features::* feature, const FeatureChances& chances) {
-    const auto* chance =
-        sim::lookup(chances, std::ranges::find(kFeatures, feature, &Feature::is_used)->name);
+    const sim::Chance* chance = chance_of(feature, chances);
     return chance && *chance == sim::Chance::never();
 }
 

@@ -54,6 +54,9 @@ struct Features {
     bool default_timeouts = false;
     /// The run uses Kafka's default timeouts, and its only faults are orderly shutdowns of brokers.
     bool rolling_restart = false;
+    /// The run lasts for minutes, and has its faults in bursts. It has no other features than its
+    /// subject (see draw_long_run()).
+    bool long_run = false;
     std::int32_t zookeepers = 0;  // The number of ZooKeeper servers, or 0 for KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
@@ -68,6 +71,8 @@ using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
 std::vector<std::string_view> feature_names();
 /// Draws the features of one run. Each feature has its own random stream.
 Features draw_features(const FeatureChances& chances, Draws draws);
+/// Returns the share that the user has given the feature, or null.
+const sim::Chance* chance_of(bool Features::* feature, const FeatureChances& chances);
 /// Returns true if the user has given the feature a share of 0%.
 bool is_turned_off(bool Features::* feature, const FeatureChances& chances);
 /// Turns off the features that the cluster or another feature excludes, so that a plan has each

@@ -6,6 +6,7 @@
 
 #include "scenarios/plan/cluster_mode.h"
 #include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/plan/generate/swarm/long_run.h"
 #include "scenarios/plan/generate/swarm/tolerable_faults.h"
 
 namespace assize::scenarios {
@@ -29,9 +30,9 @@ SchedulePlan draw_schedule(Draws draws) {
     return schedule;
 }
 
-std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws) {
+std::int32_t draw_zookeepers(const SwarmSettings& settings, Draws draws, const Features& features) {
     if (settings.zookeepers) return *settings.zookeepers;
-    const bool is_drawn = draws.percent(20);
+    const bool is_drawn = draws.percent(20) && !features.long_run;
     const ModeNeed need = settings.bug ? need_of(*settings.bug) : ModeNeed::kNone;
     if (need == ModeNeed::kNone ? !is_drawn : need == ModeNeed::kKraft) return 0;
     return draws.one_of({1, 1, 1, 3, 3, 3, 3, 5});
@@ -52,11 +53,18 @@ RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
     return faults;
 }
 
-Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSettings& settings,
-                            const Draws& source) {
-    features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"));
+Features features_of_run(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
+    Features features = draw_features(settings.features, source.split("features"));
+    features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"), features);
+    if (features.long_run && !features.has_zookeeper())
+        return features_of_long_run(features, settings.features, source.split("subject"));
+    features.long_run = false;
     prepare_rare_path(seed, settings.features, features);
-    features = without_conflicts(features);
+    return without_conflicts(features);
+}
+
+Scenario draw_with_features(const Features& features, std::uint64_t seed,
+                            const SwarmSettings& settings, const Draws& source) {
     const std::string words = to_words(features);
     Scenario scenario{
         .name = "swarm",
@@ -70,6 +78,10 @@ Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSe
     for (const std::string_view effect : checkers::kUnsafeEffects)
         scenario.policy.allowed.emplace(effect);
     scenario.policy.allowed.emplace(checkers::effect::kFailedSends);
+    if (features.long_run) {
+        draw_long_run(features, std::max(settings.faults, kLengthOfLongRun), source, scenario);
+        return scenario;
+    }
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);
     if (features.small_limits) draw_limits(features, source.split("limits"), scenario);
@@ -105,8 +117,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
 }
 
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
-    const Features features = draw_features(settings.features, source.split("features"));
-    return draw_with_features(features, seed, settings, source);
+    return draw_with_features(features_of_run(seed, settings, source), seed, settings, source);
 }
 
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) {
@@ -131,10 +142,13 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
 
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings) {
     const Draws source(sim::Random(seed).split("swarm"));
-    const Features features = draw_features(settings.features, source.split("features"));
+    const Features features = features_of_run(seed, settings, source);
     Plan plan = plan_of(draw_with_features(features, seed, settings, source), seed);
     // Only the plan has the individual faults of the streams.
-    if (!features.excessive_faults) keep_faults_tolerable(plan);
+    // If each record is synced, a power loss takes nothing that was acknowledged.
+    const bool syncs =
+        features.long_run && plan.cluster.settings.contains("log.flush.interval.messages");
+    if (!features.excessive_faults && !syncs) keep_faults_tolerable(plan);
     return plan;
 }
 

@@ -39,7 +39,7 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
         return sim::Failure(LoadError{
             ExitCode::kUsage,
             "--systematic adds a fault at each step, but phases.checks needs stretches without "
-            "faults; add --set 'phases.checks=[]'"});
+            "faults; remove that key"});
     }
     CaseResults& results = options.systematic->cases;
     auto listed =

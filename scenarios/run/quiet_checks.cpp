@@ -84,9 +84,11 @@ void QuietChecks::check(sim::Fiber& fiber, model::client::Admin& admin) {
     }
     const checkers::ComparedLogs compared = checkers::compare_with_sends(logs, run_);
     lacks_record_ = !compared.problem.empty();
-    if (lacks_record_) return end(compared.problem, compared.accounted);
-    if (await(fiber, [&] { return lack_of_reading(ends); }))
+    if (lacks_record_) {
+        end(compared.problem, compared.accounted);
+    } else if (await(fiber, [&] { return lack_of_reading(ends); })) {
         end(lack_of_progress(), compared.accounted);
+    }
 }
 
 bool QuietChecks::await(sim::Fiber& fiber, const std::function<std::string()>& look) {

@@ -196,7 +196,7 @@ FaultPlan power_loss_during(const FaultPlan& stop, const Target& node, Draws& dr
 
 void draw_burst(const Cycle& cycle, Draws draws, Scenario& scenario) {
     constexpr Duration kLongestFault = 14_s, kAfterStop = 3_s;
-    RandomFaults of_nodes{
+    const RandomFaults of_nodes{
         .every = draws.duration(2_s, 6_s),
         .kinds = draws.some_of<std::string>(
             {"crash", "power_loss", "shut_down", "shut_down", "pause", "cut", "partition",

@@ -12,7 +12,7 @@ namespace assize::sim {
 std::string for_shell(std::string_view word) {
     const bool is_plain = std::ranges::all_of(word, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               std::string_view("+-./:=@_,").find(c) != std::string_view::npos;
+               std::string_view("+-./:=@_,").contains(c);
     });
     if (is_plain && !word.empty()) return std::string(word);
     const bool is_printable = with_controls_escaped(word) == word;

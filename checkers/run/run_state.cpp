@@ -37,12 +37,13 @@ void RunState::on_event(const Events& event) {
         const std::string topic = config->resource_type == "topic" ? config->resource : "";
         if (is_on) unclean_topics_.emplace(topic);
         const bool compacts = config->key.ends_with("cleanup.policy") &&
-                              config->value.value_or("").find("compact") != std::string::npos;
+                              config->value.value_or("").contains("compact");
         if (compacts) compacted_topics_.emplace(topic);
         if (config->key.ends_with("delete.retention.ms") && config->value) {
             // Limit the value to one day, which is Kafka's default. Longer times do not matter to
             // the checkers and could overflow.
-            const std::int64_t ms = std::min(std::atoll(config->value->c_str()), 86'400'000LL);
+            const std::int64_t ms =
+                std::min(std::strtoll(config->value->c_str(), nullptr, 10), 86'400'000LL);
             delete_retentions_.emplace(topic, sim::Duration::milliseconds(ms));
         }
     }

@@ -24,7 +24,7 @@ void size_member(JsonMembers& json, const char* name, std::int64_t& size, bool i
 }  // namespace
 
 /// A dependence, with the size of the effect without its change.
-struct SizedDependence : Dependence {
+struct SizedDependence : Dependence {  // NOLINT(misc-use-internal-linkage): see members().
     double before = 0;
     double size = 0;
     double size_of_largest = 0;

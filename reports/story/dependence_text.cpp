@@ -233,8 +233,7 @@ std::string present_value_of(const std::vector<Advice>& changes) {
     const auto differs = [&](const Advice& each) {
         return each.key != first.key || each.present != first.present;
     };
-    const bool is_phrase =
-        first.present.find(' ') != std::string::npos && first.key != checkers::change::kReplicas;
+    const bool is_phrase = first.present.contains(' ') && first.key != checkers::change::kReplicas;
     return is_phrase || std::ranges::any_of(changes, differs) ? "" : first.present;
 }
 

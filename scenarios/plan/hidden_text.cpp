@@ -43,7 +43,7 @@ std::size_t end_of_quote(std::string_view text, std::size_t start, bool has_esca
 
 bool is_secret_name(std::string_view name) {
     const std::string lower = model::config::lowered(name);
-    const auto has = [&](const char* part) { return lower.find(part) != lower.npos; };
+    const auto has = [&](const char* part) { return lower.contains(part); };
     return (lower.ends_with("key") && lower != "key") || lower.ends_with("pass") ||
            lower.ends_with("auth") || lower.ends_with("pw") || lower.ends_with("pwd") ||
            lower.ends_with("-pin") ||
@@ -121,7 +121,7 @@ std::string without_named_secrets(std::string text) {
 
 std::string without_secret_variables(std::string text) {
     constexpr std::size_t kShortestSecret = 8;
-    for (char** each = environ; *each; ++each) {
+    for (const char* const* each = environ; *each; ++each) {
         const std::string_view variable = *each;
         const std::string_view name = variable.substr(0, variable.find('='));
         const std::string_view value = variable.substr(end_of(variable, name.size() + 1));
@@ -178,7 +178,7 @@ bool is_sql(std::string_view text) {
 bool looks_generated(std::string_view value) {
     constexpr std::size_t kShortestKey = 20;
     return value.size() >= kShortestKey && consists_of(value, kNameCharacters) &&
-           value.find_first_of(kDigits) != value.npos && value.find('.') == value.npos;
+           value.find_first_of(kDigits) != value.npos && !value.contains('.');
 }
 
 /// `name` is the option or the variable that has this value, or the preceding word.
@@ -193,20 +193,20 @@ std::string value_without_secrets(std::string_view name, std::string_view value,
         value.size() <= 2 && value.find_first_of(kNameCharacters) == value.npos;
     if (is_operator || is_variable || std::filesystem::exists(value, ignored))
         return std::string(value);
-    const bool is_login = (name == "-u" || name == "--user") && value.find(':') != value.npos;
+    const bool is_login = (name == "-u" || name == "--user") && value.contains(':');
     if (is_secret_name(name) || is_login || looks_generated(value)) return std::string(kHidden);
     const bool is_number = value.size() <= kLongestNumber && consists_of(value, "0123456789.ms") &&
                            sim::contains(kDigits, value[0]);
     if (is_number) return std::string(value);
     if (is_sql(value)) return without_sql_literals(value);
-    const bool is_url = value.find("://") != value.npos && value.find_first_of(" \n") == value.npos;
+    const bool is_url = value.contains("://") && value.find_first_of(" \n") == value.npos;
     if (name == "-p" || (kind == TextKind::kShell && !is_url)) return std::string(kHidden);
     return without_secrets(value, TextKind::kMessage);
 }
 
 /// Each word of `list` has a space before and after it.
 bool is_in(std::string_view list, std::string_view word) {
-    return !word.empty() && list.find(" " + std::string(word) + " ") != list.npos;
+    return !word.empty() && list.contains(" " + std::string(word) + " ");
 }
 
 /// Hides the secrets in the words of one command.
@@ -225,7 +225,7 @@ public:
         std::error_code ignored;
         const std::string program = std::exchange(program_, "");
         // A whole command may have been quoted by mistake.
-        if (is_first_ && word.find(' ') != word.npos && !std::filesystem::exists(word, ignored)) {
+        if (is_first_ && word.contains(' ') && !std::filesystem::exists(word, ignored)) {
             is_first_ = false;
             return std::string(word.substr(0, word.find(' ') + 1)) + std::string(kHidden);
         }

@@ -97,7 +97,7 @@ bool is_named_like_summary(const fs::path& path) {
     const std::string stem = model::config::lowered(path.stem().string());
     const char* of_github = std::getenv("GITHUB_STEP_SUMMARY");
     return (of_github && path == of_github) || path.extension() == ".md" ||
-           stem.find("summary") != stem.npos;
+           stem.contains("summary");
 }
 
 }  // namespace
@@ -122,8 +122,7 @@ bool is_own_output(const fs::path& path, OutputKind kind) {
         return text && marked(*text, kind) == *text;
     }
     return std::ranges::any_of(kMarks, [&](const Mark& each) {
-        return each.kind == kind && ends.starts_with(each.start) &&
-               ends.find(each.inside) != ends.npos;
+        return each.kind == kind && ends.starts_with(each.start) && ends.contains(each.inside);
     });
 }
 
@@ -148,7 +147,7 @@ sim::Result<os::OutputFile, std::string> create_output(const fs::path& path, Out
 sim::Result<void, std::string> write_output(const fs::path& path, OutputKind kind,
                                             std::string_view content) {
     TRY(check_output(path, kind));
-    const bool is_secret = kind == OutputKind::kPlan && content.find("\n[app") != content.npos;
+    const bool is_secret = kind == OutputKind::kPlan && content.contains("\n[app");
     return os::write_whole_file(path, marked(content, kind),
                                 is_secret ? os::Readers::kOwner : os::Readers::kAll);
 }

@@ -25,7 +25,7 @@ from pathlib import Path
 import tidy
 
 ROOT = Path(__file__).resolve().parents[2]
-CLANG_TIDY = "clang-tidy-19"
+CLANG_TIDY = "clang-tidy-22"
 JOBS = 2  # As PROCESSORS of the test in CMakeLists.txt.
 PYTHON = "/usr/bin/python3"  # Debian's packages of the linters are installed for this one.
 

@@ -2,11 +2,11 @@
 // took part, so a table says against which effects its safest value is worth an experiment.
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "checkers/core/property_table.h"
 #include "checkers/explain/advice/candidates.h"
 #include "checkers/explain/advice/fixes.h"
+#include "sim/numbers.h"
 
 namespace assize::checkers {
 
@@ -54,9 +54,9 @@ constexpr Choice kChoices[] = {
 using choice_table::Choice;
 
 bool differs(const Choice& choice, const std::string& present) {
-    const auto now = std::atoll(present.c_str()),
-               then = std::atoll(std::string(choice.value).c_str());
     if (choice.when == FixRule::If::kOther) return choice.key != "acks" || present != "-1";
+    const std::int64_t now = sim::parse_number<std::int64_t>(present).value_or(0),
+                       then = sim::parse_number<std::int64_t>(choice.value).value_or(0);
     return choice.when == FixRule::If::kLess ? now < then : now > then;
 }
 
@@ -132,7 +132,8 @@ void add_choices_of_member(const ConsumerSetup& consumer, Candidates& found) {
     using namespace prevents;
     const MembershipSetup& member = *consumer.membership;
     const auto value_of = [&](const char* key) {
-        return std::atoll(found.setup.value_of(KeyOwner::kConsumer, consumer.name, key).c_str());
+        const std::string value = found.setup.value_of(KeyOwner::kConsumer, consumer.name, key);
+        return sim::parse_number<std::int64_t>(value).value_or(0);
     };
     const auto lower = [&](const char* key, std::int64_t proposed) {
         if (value_of(key) > proposed) found.advise(consumer.name, key, value_of(key), proposed);

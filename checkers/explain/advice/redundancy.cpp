@@ -5,13 +5,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/candidates.h"
 #include "checkers/explain/advice/fixes.h"
 #include "checkers/properties/rejections.h"
+#include "sim/numbers.h"
 
 namespace assize::checkers {
 
@@ -95,7 +95,8 @@ void add_fewer_replicas(const char* topic, const char* key, Candidates& found) {
     const auto running = std::ranges::count_if(found.setup.nodes, [&](const NodeSetup& node) {
         return node.is_broker && found.run.is_running(node.id);
     });
-    const auto present = std::atoll(found.setup.value_of(KeyOwner::kBrokers, "", key).c_str());
+    const std::string value = found.setup.value_of(KeyOwner::kBrokers, "", key);
+    const std::int64_t present = sim::parse_number<std::int64_t>(value).value_or(0);
     if (0 < running && running < present && why_topic_is_missing(topic, found.run))
         found.advise("brokers", key, present, running);
 }

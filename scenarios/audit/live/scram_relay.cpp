@@ -113,7 +113,7 @@ sim::Result<AdminSettings, std::string> ScramRelay::take_over(AdminSettings conf
 }
 
 int ScramRelay::connect(int socket, const sockaddr* address, int size, const std::string& name) {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     if (is_stopped_) return ECANCELED;
     Link link{.name = name, .address_size = static_cast<socklen_t>(size)};
     std::memcpy(&link.address, address, link.address_size);
@@ -130,7 +130,7 @@ int ScramRelay::connect(int socket, const sockaddr* address, int size, const std
     Link& own = links_.emplace_back(std::move(link));
     own.thread = std::thread([this, &own] {
         const auto done = relay(own);
-        const std::lock_guard ended(mutex_);
+        const std::scoped_lock ended(mutex_);
         if (!done && !problem_.is_rejection) {
             problem_ = {own.name + ": " + done.error().reason, done.error().is_rejection};
         }
@@ -151,12 +151,12 @@ void ScramRelay::stop() {
 }
 
 ScramRelay::Problem ScramRelay::problem() {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     return problem_;
 }
 
 void ScramRelay::forget_problem() {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     problem_ = {};
 }
 
@@ -188,8 +188,7 @@ sim::Result<void, RelayProblem> ScramRelay::start_tls(BIO& stream, const std::st
     std::erase_if(host, [](char each) { return each == '[' || each == ']'; });
     SSL* session = nullptr;
     BIO_get_ssl(&stream, &session);
-    const bool is_address =
-        host.find(':') != host.npos || !host[strspn(host.c_str(), ".0123456789")];
+    const bool is_address = host.contains(':') || !host[strspn(host.c_str(), ".0123456789")];
     // The macro SSL_set_tlsext_host_name has a cast about which g++ warns.
     if (std::string server = host; !is_address)
         SSL_ctrl(session, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, server.data());

@@ -81,7 +81,7 @@ struct ServerSettingsCodec {
                 each = each == '-' || each == '.'
                            ? '_'
                            : static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
-            if (!is_plain_word(name) || text.find('\0') != text.npos) {
+            if (!is_plain_word(name) || text.contains('\0')) {
                 context.reject(flat.locations.at(key),
                                "expected a setting such as work_mem = \"8MB\"");
             } else if (sim::contains(kOwnKeys, name)) {

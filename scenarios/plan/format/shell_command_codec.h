@@ -11,8 +11,7 @@ namespace assize::scenarios::format {
 struct ShellCommandCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
-        if (text && text->find_first_not_of(" \t\n") != text->npos &&
-            text->find('\0') == text->npos)
+        if (text && text->find_first_not_of(" \t\n") != text->npos && !text->contains('\0'))
             return *text;
         return context.expect(value, "a command of the shell");
     }

@@ -34,8 +34,7 @@ void add_leaves(const std::string& path, const format::Value& value, Leaves& lea
             if (!checkers::names_in("sends when before rule").contains(each.key))
                 add_leaves(path + "." + each.key, each.value, leaves);
         }
-    } else if (const format::Array* array = value.array();
-               array && path.find(kConfig) == path.npos) {
+    } else if (const format::Array* array = value.array(); array && !path.contains(kConfig)) {
         for (std::size_t i = 0; i < array->size(); ++i) {
             if ((*array)[i].table()) add_leaves(fmt::format("{}.{}", path, i), (*array)[i], leaves);
         }
@@ -101,7 +100,7 @@ std::vector<Advice> easier_values(const Leaves& leaves, std::string_view prefix,
                                   const ChangeablePlan& source) {
     std::vector<Advice> all;
     for (const auto& [path, value] : leaves) {
-        if (!path.starts_with(prefix) || path.find(kConfig) != path.npos) continue;
+        if (!path.starts_with(prefix) || path.contains(kConfig)) continue;
         const std::string key = path.substr(path.rfind('.') + 1),
                           easier = easier_value(key, value, source.scenario.phases.faults);
         if (!easier.empty())

@@ -20,7 +20,7 @@ void change_traps(Trapped wanted) {
     const Trapped before = own_traps.exchange(wanted);
     if ((before == Trapped::kNothing) != (wanted == Trapped::kNothing))
         prctl(PR_SET_TSC, wanted == Trapped::kNothing ? PR_TSC_ENABLE : PR_TSC_SIGSEGV);
-#if defined(__x86_64__)
+#ifdef __x86_64__
     constexpr long kArchPrctl = 158, kAllowCpuid = 0x1012;
     if ((before == Trapped::kRdtscAndCpuid) != (wanted == Trapped::kRdtscAndCpuid))
         syscall(kArchPrctl, kAllowCpuid, wanted == Trapped::kRdtscAndCpuid ? 0L : 1L);

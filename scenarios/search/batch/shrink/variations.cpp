@@ -65,11 +65,11 @@ std::vector<Variations::Key> Variations::run_unknown(std::span<const Plan> plans
     std::vector<VariationRuns*> trials_of_jobs;
     for (const Plan& plan : plans) {
         const Key key = keys.emplace_back(hash_if_valid(plan));
-        VariationRuns* trial = &known_[key].trial;
-        if (trial->failed == tries && until == Until::kFirstFailure) break;
-        if (!key || trial->runs > 0 || sim::contains(trials_of_jobs, trial)) continue;
+        VariationRuns& trial = known_[key].trial;
+        if (trial.failed == tries && until == Until::kFirstFailure) break;
+        if (!key || trial.runs > 0 || sim::contains(trials_of_jobs, &trial)) continue;
         jobs.resize(jobs.size() + static_cast<std::size_t>(tries), &plan);
-        trials_of_jobs.resize(jobs.size(), trial);
+        trials_of_jobs.resize(jobs.size(), &trial);
     }
     const auto keep = [&](std::size_t job, const Outcome& outcome) {
         add(outcome, *trials_of_jobs[job]);

@@ -148,6 +148,7 @@ PlanCheck check_every_step(const std::string& path, int depth, const PlanCheckOp
     if (auto wrong = check_names(options)) return failed_check(std::move(*wrong));
     const auto file = read_tested_file(path);
     if (!file) return failed_check(file.error());
+    if (auto why = why_not_systematic(file->plan)) return failed_check(std::move(*why));
     RunPlansOptions workers{.workers = os::number_of_cores(), .limits = limits_of_check(options)};
     const auto listed = list_cases(file->plan, file->endless_producers, depth, workers);
     const Outcome& first = listed ? listed->without_faults : listed.error();

@@ -35,15 +35,12 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
         return budget && seconds_left() <= 0;
     };
     const PlanSource own = options.source;
-    if (!own.plan(options.seed).phases.checks.empty()) {
-        return sim::Failure(LoadError{
-            ExitCode::kUsage,
-            "--systematic adds a fault at each step, but phases.checks needs stretches without "
-            "faults; remove that key"});
-    }
+    const Plan plan = own.plan(options.seed);
+    if (const auto why = why_not_systematic(plan))
+        return sim::Failure(LoadError{ExitCode::kUsage, *why});
     CaseResults& results = options.systematic->cases;
     auto listed =
-        list_cases(own.plan(options.seed), own.endless_producers, static_cast<int>(results.depth),
+        list_cases(plan, own.endless_producers, static_cast<int>(results.depth),
                    {options.workers, options.of_run, is_late, options.wall_seconds_of_run},
                    options.systematic->is_one_case ? std::optional(options.systematic->skipped)
                                                    : std::nullopt);
@@ -60,7 +57,7 @@ sim::Result<HuntOptions, LoadError> with_systematic_source(HuntOptions options,
         print_error(error);
         options.systematic.reset();
         options.limits.runs = static_cast<std::int64_t>(options.shard.count);
-        options.source.plan = [plan = own.plan(options.seed)](std::uint64_t) { return plan; };
+        options.source.plan = [plan](std::uint64_t) { return plan; };
         options.source.reproduce = [command = own.reproduce(options.seed)](std::uint64_t) {
             return command;
         };

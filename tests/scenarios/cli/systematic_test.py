@@ -201,6 +201,12 @@ class Reports(Searches):
         self.write(SCENARIO.replace("config = { \"req", "config = { acks = \"1\", \"req"))
         self.assertRegex(self.call(1, *test, SCENARIO="own.toml"), r"Case \d+ of \d+ \(pause of")
 
+    def test_a_scenario_with_checks_is_refused_by_the_command_and_by_the_assertion(self):
+        self.write(SCENARIO + 'checks = ["500ms"]\n')
+        self.assertIn("phases.checks needs stretches", self.search(USAGE))
+        said = self.call(1, GTEST_PROGRAM, "--gtest_filter=EveryStep.*", SCENARIO="own.toml")
+        self.assertIn("phases.checks needs stretches", said)
+
     def test_depth_two_attacks_the_recovery(self):
         self.search(UNDECIDED, "--runs", "1")
         first_pair = str(self.result()["systematic"]["cases"] + 1)

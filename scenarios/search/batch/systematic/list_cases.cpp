@@ -62,6 +62,12 @@ std::vector<ProducerPlan> endless_producers(Scenario scenario, std::uint64_t see
     return plan_of(scenario, seed).producers;
 }
 
+std::optional<std::string> why_not_systematic(const Plan& plan) {
+    if (plan.phases.checks.empty()) return std::nullopt;
+    return "a systematic hunt adds a fault at each step, but phases.checks needs stretches without "
+           "faults; remove that key";
+}
+
 sim::Result<ListedCases, Outcome> list_cases(const Plan& plan,
                                              const std::vector<ProducerPlan>& endless, int depth,
                                              RunPlansOptions options,

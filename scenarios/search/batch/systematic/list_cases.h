@@ -21,6 +21,9 @@ struct ListedCases {
 /// Returns the producers that the scenario would have if its faults phase never ended.
 std::vector<ProducerPlan> endless_producers(Scenario scenario, std::uint64_t seed);
 
+/// Returns why no fault can be added at the steps of the plan, or std::nullopt if it can.
+std::optional<std::string> why_not_systematic(const Plan& plan);
+
 /// Runs a plan to find its steps, and returns the cases of a systematic hunt. With depth 2, it also
 /// runs the first faults to find the steps of their recovery. The result depends only on the plan
 /// and the depth, so that all shards of a hunt get the same cases.
@@ -28,6 +31,7 @@ std::vector<ProducerPlan> endless_producers(Scenario scenario, std::uint64_t see
 /// The producers go on sending while a case lasts. `endless` is the result of endless_producers(),
 /// or is empty if the plan comes from a plan file. If only one case is needed and it has one fault,
 /// `only_index` saves the time for listing the cases with two.
+/// Requires: why_not_systematic() accepts the plan.
 /// Fails: A run was interrupted, or the run without an added fault is incomplete, has an idle fault
 /// or sends nothing. The error is the outcome of that run.
 sim::Result<ListedCases, Outcome> list_cases(

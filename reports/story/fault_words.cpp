@@ -69,6 +69,15 @@ bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault)
     return is_down;
 }
 
+/// Returns true if an earlier fault is shutting down the only target of this one.
+bool is_already_stopping(const StoryEvents& events, const StoryEvents::Fault& fault) {
+    return fault.targets.size() == 1 && std::ranges::any_of(events.faults, [&](const auto& other) {
+               return other.began < fault.began && other.ended.value_or(SIZE_MAX) > fault.began &&
+                      other.targets == fault.targets &&
+                      events.text(other.began, &model::FaultBegan::action) == "shut_down";
+           });
+}
+
 /// Returns the broker that leads the story's partition when the fault starts, if any.
 std::string leader_at(const StoryEvents& events, const StoryEvents::Fault& fault) {
     std::string leader;
@@ -108,7 +117,8 @@ std::string as_attempt(std::string sentence) {
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault,
                            const std::string& remarks) {
     const std::string action = events.text(fault.began, &model::FaultBegan::action);
-    if ((action == "crash" || action == "shut_down") && is_already_down(events, fault)) {
+    if (((action == "crash" || action == "shut_down") && is_already_down(events, fault)) ||
+        (action == "shut_down" && is_already_stopping(events, fault))) {
         return fmt::format("Another {} keeps {} down.{}", fault_label(events, fault),
                            fault.targets.front(), restart_of(events, fault));
     }

@@ -102,6 +102,13 @@ class Causes(unittest.TestCase):
         self.assertRegex(said, r"\ADATA LOST.* What happened 1 15\.\d+ s A check finds the cluster")
         self.assertNotIn("freezes", said)
 
+    def test_a_node_that_is_stopping_does_not_start_another_shutdown(self):
+        stops = "".join(f'[[fault]]\nshut_down = "broker-1"\nat = "{at}ms"\nfor = "500ms"\n'
+                        for at in (100, 101))
+        said = self.said(stops)
+        self.assertEqual(said.count("starts a clean shutdown"), 1, said)
+        self.assertIn("keeps broker-1 down", said)
+
     def test_checks_need_a_member_in_each_group(self):
         late = '[[consumer]]\ntopics = ["orders"]\ngroup = "late"\njoins = "900ms"\n'
         self.assertIn("the first check comes before any member joins the group 'late'",

@@ -75,13 +75,22 @@ std::string holding(const StoredLog& log, std::int64_t offset) {
 
 std::string difference_at(std::int64_t offset, const StoredLog& one, const StoredLog& other) {
     const StoredRecord *own = one.at(offset), *others = other.at(offset);
+    if (!own) {
+        return fmt::format("the log of {} ends at offset {}, and that of {} at offset {}",
+                           one.of->broker, one.end, other.of->broker, other.end);
+    }
+    if (offset < other.start) {
+        return fmt::format("{}, and {} has deleted it, although that was not due",
+                           holding(one, offset), other.of->broker);
+    }
     if (!others || own->leader_epoch != others->leader_epoch || parse_send_value(own->identity))
         return holding(one, offset) + ", and " + holding(other, offset);
     return fmt::format("{} and {} have different records from leader epoch {}", one.of->broker,
                        other.of->broker, own->leader_epoch);
 }
 
-/// Returns the first offset at which `other` lacks a record of `one`, or has a different record.
+/// Returns the first offset at which `other` lacks a record of `one`, has a different record, or
+/// ends too early.
 std::optional<std::int64_t> first_mismatch(const PartitionFiles& partition, const StoredLog& one,
                                            const StoredLog& other) {
     // Above the high watermark, a follower may still have to truncate. But if two logs have the
@@ -92,12 +101,19 @@ std::optional<std::int64_t> first_mismatch(const PartitionFiles& partition, cons
         if (other.at(offset) && other.at(offset)->leader_epoch == record.leader_epoch)
             end = std::max(end, offset + 1);
     }
+    // Each replica applies the retention by itself. After a loss, a record of another age can have
+    // the offset that must be kept.
+    const std::int64_t kept =
+        partition.lost.empty() ? partition.first_to_keep.value_or(other.start) : other.start;
+    const std::int64_t start = std::max(partition.read_from, std::min(other.start, kept));
     for (const auto& [offset, record] : one.records) {
-        if (offset < std::max(partition.read_from, other.start) || offset >= end) continue;
+        if (offset < start || offset >= end) continue;
         // Each replica compacts its own log, but that never moves the end of the log.
         const bool may_be_removed = partition.is_compacted && offset < other.end;
         if (other.at(offset) ? *other.at(offset) != record : !may_be_removed) return offset;
     }
+    // Compaction and retention remove only committed records, so a log must reach beyond them.
+    if (other.end < one.end && !one.at(other.end)) return other.end;
     return std::nullopt;
 }
 

@@ -56,6 +56,8 @@ struct PartitionFiles {
     bool had_unclean_election = false;
     std::int64_t read_from = 0;  // The final read covered [read_from, read_end).
     std::int64_t read_end = 0;
+    /// No replica may have deleted this offset yet. See DueDeletions::first_to_keep().
+    std::optional<std::int64_t> first_to_keep = std::nullopt;
     std::vector<ReplicaFiles> replicas = {};
     std::vector<LossClaim> lost = {};
     sim::EventId last_event{0};  // The last event of the run.

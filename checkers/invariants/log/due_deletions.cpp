@@ -239,14 +239,21 @@ std::optional<EarlyDeletion> DueDeletions::of_record(std::uint32_t partition, st
     return judge(*seen, all.before_changes, offset, *batch);
 }
 
-bool DueDeletions::is_too_early(std::uint32_t partition, std::int64_t offset,
-                                const state::SentBatch& batch) const {
-    if (!applies()) return false;
+std::optional<std::int64_t> DueDeletions::first_to_keep(std::uint32_t partition) const {
+    if (!applies() || partition == state::kNoNumber) return std::nullopt;
     const std::string& name = ledger_.partition_name(partition);
-    const Sighting now{offset + 1, clock_.last_event(), limits(name, clock_.now(), false),
+    const Sighting now{0, clock_.last_event(), limits(name, clock_.now(), false),
                        limits(name, clock_.now(), true)};
-    const auto early = judge(now, limits_before_changes(name), offset, batch);
-    return early && early->is_certain;
+    const std::vector<Limits> earlier = limits_before_changes(name);
+    std::optional<std::int64_t> first;
+    for (const state::SentBatch& each : ledger_.sends().batches()) {
+        if (each.partition != partition || each.base_offset == state::kNoOffset) continue;
+        const std::int64_t last = each.base_offset + each.records - 1;
+        if (first && *first <= last) continue;
+        const auto early = judge(now, earlier, last, each);
+        if (early && early->is_certain && !early->is_by_clock) first = last;
+    }
+    return first;
 }
 
 /// `earlier` has the limits just before each change of the settings took effect.

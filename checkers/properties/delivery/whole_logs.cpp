@@ -22,6 +22,8 @@ public:
         for (const auto& [name, log] : logs) {
             const std::uint32_t partition = ledger_.find_partition(name);
             logs_[partition] = &log;
+            first_to_keep_[partition] =
+                run.deletions().first_to_keep(partition).value_or(log.start);
             for (const auto& [offset, record] : log.records) {
                 if (record.key) last_offsets_[{partition, *record.key}] = offset;
             }
@@ -59,10 +61,7 @@ private:
 
     bool is_accounted_for(state::SendRef ref, const state::Send& send, const ReadLog& log) const {
         if (const auto* record = sim::lookup(log.records, send.offset)) return record->send == ref;
-        if (send.offset < log.start) {
-            const state::SentBatch* batch = sends_.batch_of(ref);
-            return !batch || !run_.deletions().is_too_early(send.partition, send.offset, *batch);
-        }
+        if (send.offset < log.start) return send.offset < first_to_keep_.at(send.partition);
         if (!run_.may_compact(ledger_.partition_name(send.partition))) return false;
         if (!is_written(send, ledger_)) return true;  // Compaction removes aborted records.
         if (send.key == state::kNoNumber) return false;
@@ -76,6 +75,7 @@ private:
     const state::Ledger& ledger_;
     const state::Sends& sends_;
     std::map<std::uint32_t, const ReadLog*> logs_;
+    std::map<std::uint32_t, std::int64_t> first_to_keep_;
     std::map<Key, std::int64_t> last_offsets_;
     /// The last event at which a tombstone of each key can have been written.
     std::map<Key, sim::EventId> deletable_until_;

@@ -95,6 +95,9 @@ PartitionFiles events_of_partition(const std::string& name, const checkers::RunS
         partition.read_from = read->final_from;
         partition.read_end = read->final_end;
     }
+    // A replica may delete the segments that are in the remote store.
+    if (!run.deletions().ever_had(checkers::topic_of(name), "remote.storage.enable", "true"))
+        partition.first_to_keep = run.deletions().first_to_keep(number);
     return partition;
 }
 

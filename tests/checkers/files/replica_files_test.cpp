@@ -72,6 +72,17 @@ TEST_F(ReplicaFilesTest, log_starts_and_uncommitted_tails_may_differ) {
     EXPECT_EQ(findings_.agreeing, 1);
 }
 
+TEST_F(ReplicaFilesTest, a_follower_must_keep_the_records_whose_deletion_is_not_due) {
+    add(kLeader, whole_);
+    add(kInSync, stored(2), 2);
+    partition_.first_to_keep = 2;
+    EXPECT_EQ(result(), Result::kHeld);
+    partition_.first_to_keep = 1;
+    ASSERT_EQ(result(), Result::kViolated);
+    EXPECT_THAT(verdict_.find(Property::kLogMatching)->summary,
+                HasSubstr("broker-1 has p/1 from leader epoch 0, and broker-2 has deleted it"));
+}
+
 TEST_F(ReplicaFilesTest, another_record_at_a_committed_offset_is_a_violation) {
     add(kLeader, whole_);
     add(kInSync, stored(0) + stored(1) + stored(2, 1, 7));
@@ -112,6 +123,16 @@ TEST_F(ReplicaFilesTest, an_in_sync_replica_must_reach_the_high_watermark) {
     add(kInSync, stored(0));
     EXPECT_EQ(result(), Result::kViolated);
     EXPECT_TRUE(verdict_.find(Property::kHighWatermark));
+}
+
+TEST_F(ReplicaFilesTest, a_replica_must_reach_the_high_watermark_after_compaction_too) {
+    partition_.is_compacted = true;
+    partition_.read_end = 0;  // No reader gets to the end of such a log.
+    add(kLeader, stored(0)).segments->emplace(fmt::format("{:020}.log", 3), StoredSegment());
+    add(kInSync, stored(0));
+    ASSERT_EQ(result(), Result::kViolated);
+    EXPECT_THAT(verdict_.find(Property::kHighWatermark)->summary,
+                HasSubstr("broker-1 ends at offset 3, and that of broker-2 at offset 1"));
 }
 
 TEST_F(ReplicaFilesTest, logs_that_cannot_be_read_leave_the_run_undecided) {

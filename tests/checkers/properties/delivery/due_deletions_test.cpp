@@ -21,6 +21,7 @@ public:
     void ask(AdminRequest request) { judge().setup().admin_requests.push_back(std::move(request)); }
     std::int64_t lost() { return finish().run_impact.lost; }
     using Script::pass;
+    using Script::run_state;
 
 private:
     static RunConfig config(bool sees_nodes, TopicSetup defaults) {
@@ -41,6 +42,16 @@ TEST(DueDeletions, a_reported_log_start_is_no_reason_for_a_missing_record) {
         EXPECT_EQ(script.lost(), age == 50 ? 2 : 0);
         EXPECT_EQ(script.finish().run_impact.deleted, age == 50 ? 0 : 2);
     }
+}
+
+TEST(DueDeletions, a_log_must_keep_its_first_record_until_that_is_old_enough) {
+    ThreeRecords script(false);
+    const DueDeletions& deletions = script.run_state().deletions();
+    const std::uint32_t partition = script.run_state().ledger().find_partition("orders-0");
+    EXPECT_EQ(deletions.first_to_keep(partition), 0);
+    script.pass(sim::Duration::seconds(60));
+    script.whole(3, 3, {.key = "a"});
+    EXPECT_EQ(deletions.first_to_keep(partition), 3);
 }
 
 TEST(DueDeletions, the_age_counts_when_a_consumer_first_sees_the_deletion) {

@@ -114,15 +114,22 @@ void check_finishing(const std::string& name, const Outcomes& outcomes, Cases& c
                                                   [&](auto end) { return end > since; });
         const bool may_be_used_up =
             found == kPending && (seen ? seen->count : 0) + faults >= outcomes.group.delivery_limit;
+        const bool may_be_deleted =
+            found == kPending &&
+            position.second < sim::value_or(outcomes.history.deletable_below, position.first, 0);
         std::string what =
             seen ? "was not finished, and was not delivered again" : "was never delivered";
-        if (may_be_used_up) what += ", but faults may have used up its deliveries";
+        if (may_be_used_up) {
+            what += ", but faults may have used up its deliveries";
+        } else if (may_be_deleted) {
+            what += ", but it may have been deleted after the final read";
+        }
         Violation& added = cases.add(name, position, what,
                                      {{record.sent, "sent"},
                                       {since, "delivered"},
                                       {seen ? seen->confirmed.value_or(since) : since, "released"},
                                       {record.read, "violated here"}},
-                                     !may_be_used_up);
+                                     !may_be_used_up && !may_be_deleted);
         if (found == kPending) continue;
         added.guarantee = not_guaranteed(
             "unless share.auto.offset.reset=earliest is set, a group chooses its start again until "

@@ -52,6 +52,8 @@ struct ShareGroupHistory {
     std::map<Position, Record> log;  // The final read, which includes aborted records.
     /// The final read with read_committed. It is not set if the run has no transactions.
     std::optional<std::set<Position>> committed;
+    /// By partition, the offset below which records may have been deleted when the run ended.
+    std::map<std::string, std::int64_t> deletable_below;
     std::vector<sim::EventId> fault_ends;
     bool has_lost_data = false;  // Kafka gives none of the guarantees after a loss of records.
 };

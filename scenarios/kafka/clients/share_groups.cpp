@@ -216,8 +216,13 @@ void ShareGroups::check(checkers::CheckerSet& checked, checkers::OutsideEvidence
                        return each.second.topics.contains(checkers::topic_of(loss.scope.partition));
                    });
     });
+    const checkers::RunState& run = checked.run_state();
+    for (const std::string& name : run.partitions()) {
+        history_.deletable_below[name] =
+            run.deletions().first_to_keep(run.ledger().find_partition(name)).value_or(INT64_MAX);
+    }
     std::ranges::move(checkers::share::check(history_), std::back_inserter(outside.findings));
-    outside.readers = accounts_of(history_, checked.run_state());
+    outside.readers = accounts_of(history_, run);
     for (const auto& [name, group] : history_.groups) {
         if (group.deliveries.empty())
             outside.unknowns.push_back("share group " + name + " received no record");

@@ -82,6 +82,14 @@ TEST_F(ShareHistory, is_undecided_if_a_fault_may_have_used_the_last_delivery) {
     EXPECT_EQ(failures(), "share.finishes is undecided");
 }
 
+TEST_F(ShareHistory, is_undecided_if_retention_may_have_deleted_the_record) {
+    deliver(0, 1, kAccept);
+    history.deletable_below["orders-0"] = 1;
+    EXPECT_EQ(failures(), "share.finishes");
+    history.deletable_below["orders-0"] = 2;
+    EXPECT_EQ(failures(), "share.finishes is undecided");
+}
+
 TEST_F(ShareHistory, reports_a_skipped_record_according_to_the_start_of_the_group) {
     deliver(1, 1, kAccept);
     EXPECT_EQ(failures(), "share.finishes");

@@ -136,6 +136,7 @@ struct TransactionsPlan {
     /// The share of transactions that the application aborts on purpose, without any error.
     sim::Chance abort_ratio = sim::Chance::never();
     bool flush_before_abort = false;
+    bool restart_when_fenced = false;
     bool operator==(const TransactionsPlan&) const = default;
 };
 

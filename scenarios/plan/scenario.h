@@ -100,11 +100,12 @@ struct ProducerScenario {
     ClientHost host = {};
     std::optional<sim::Duration> starts = std::nullopt;
     /// If the table defines several producers, each producer appends its number to this id.
-    /// TransactionsPlan describes the three fields after this one.
+    /// TransactionsPlan describes the four fields after this one.
     std::optional<std::string> transactional_id = std::nullopt;
     std::optional<std::int32_t> records_per_transaction = std::nullopt;
     std::optional<sim::Chance> abort_ratio = std::nullopt;
     std::optional<bool> flush_before_abort = std::nullopt;
+    std::optional<bool> restart_when_fenced = std::nullopt;
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};
     /// An alternative to listing the `sends`. Only a plan file can set this, not a scenario file.

@@ -287,6 +287,7 @@ std::optional<TransactionsPlan> transactions_of(const ProducerScenario& producer
         transactions.records = *producers.records_per_transaction;
     if (producers.abort_ratio) transactions.abort_ratio = *producers.abort_ratio;
     transactions.flush_before_abort = producers.flush_before_abort.value_or(false);
+    transactions.restart_when_fenced = producers.restart_when_fenced.value_or(false);
     return transactions;
 }
 

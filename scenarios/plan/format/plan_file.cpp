@@ -89,6 +89,7 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
     scenario.records_per_transaction = producer.transactions->records;
     scenario.abort_ratio = producer.transactions->abort_ratio;
     if (producer.transactions->flush_before_abort) scenario.flush_before_abort = true;
+    if (producer.transactions->restart_when_fenced) scenario.restart_when_fenced = true;
     return scenario;
 }
 

@@ -464,6 +464,8 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
             "abort_ratio", "the share of transactions that the application aborts; default: 0%"),
         field<&P::flush_before_abort, FlagCodec>(
             "flush_before_abort", "it waits for its sends before such an abort; default: false"),
+        field<&P::restart_when_fenced, FlagCodec>(
+            "restart_when_fenced", "it replaces a fenced producer; default: false, it stops"),
         field<&P::timestamps, OneOrListCodec<TimestampCodec>>(
             "timestamps",
             "of its records: a distance from its clock such as \"-2h\", or milliseconds since "
@@ -510,7 +512,7 @@ void validate_transactions(ParseContext& context, const Value& value,
         return;
     }
     for (const std::string_view key :
-         {"records_per_transaction", "abort_ratio", "flush_before_abort"}) {
+         {"records_per_transaction", "abort_ratio", "flush_before_abort", "restart_when_fenced"}) {
         if (!value.has(key)) continue;
         context.reject(location_of(value, key),
                        fmt::format("'{}' is for transactions: the key 'transactional_id' is "

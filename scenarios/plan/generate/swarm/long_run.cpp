@@ -134,6 +134,7 @@ void draw_producers(const Features& features, std::span<const Cycle> cycles, Dra
         producer.transactional_id = fmt::format("payments-{}", scenario.producers.size());
         producer.records_per_transaction = draws.one_of({2, 3, 5});
         producer.abort_ratio = sim::Chance::percent(20);
+        producer.restart_when_fenced = true;  // A timeout of its transaction also fences it.
     };
     // Compaction and retention also have to respect transactions.
     const bool transacts = features.transactions || (!features.groups && draws.percent(40));

@@ -145,7 +145,7 @@ Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings) {
     const Features features = features_of_run(seed, settings, source);
     Plan plan = plan_of(draw_with_features(features, seed, settings, source), seed);
     // Only the plan has the individual faults of the streams.
-    // If each record is synced, a power loss takes nothing that was acknowledged.
+    // A long run may sync each record. It has no wipe, and a power loss then takes no record.
     const bool syncs =
         features.long_run && plan.cluster.settings.contains("log.flush.interval.messages");
     if (!features.excessive_faults && !syncs) keep_faults_tolerable(plan);

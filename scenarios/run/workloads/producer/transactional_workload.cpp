@@ -41,7 +41,7 @@ void TransactionalWorkload::use_producer(sim::Fiber& fiber) {
         is_usable = run_transaction(fiber, writer) != Ending::kFailed;
         is_writing_ = false;
     }
-    if (writer.is_fenced()) stopped_ = true;
+    if (writer.is_fenced() && !plan_.transactions->restart_when_fenced) stopped_ = true;
 }
 
 /// Waits until the next record is due. Returns false if none is left.

@@ -11,8 +11,8 @@ namespace assize::scenarios {
 /// It emits events for each send and its outcome. The records of an aborted transaction are not
 /// sent again.
 ///
-/// The application continues after its process restarts or its producer fails. If another producer
-/// uses the same transactional id, the application stops, as Kafka's documentation requires.
+/// The application continues after its process restarts or its producer fails. If its producer is
+/// fenced, it stops, as Kafka's documentation requires, unless the plan has `restart_when_fenced`.
 class TransactionalWorkload final : public SendingWorkload {
 public:
     /// `begin` is the time at which the warm-up starts.

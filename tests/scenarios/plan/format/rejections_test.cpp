@@ -108,7 +108,7 @@ TEST(Rejections, suggest_the_key_that_was_meant) {
               "records, keys, value_bytes, tombstones, key, value, headers, file, lines, "
               "binary_file, binary_records, partition, config, host, user, starts, "
               "transactional_id, records_per_transaction, abort_ratio, flush_before_abort, "
-              "timestamps, sends, resend\n");
+              "restart_when_fenced, timestamps, sends, resend\n");
 }
 
 TEST(Rejections, come_all_at_once_in_the_order_of_the_file) {

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <map>
-#include <set>
 #include <utility>
 
 #include "checkers/properties/delivery/whole_logs.h"
@@ -51,7 +50,6 @@ sim::Instant QuietChecks::tend(sim::Instant end_of_phase) {
 }
 
 void QuietChecks::add_problem(checkers::OutsideEvidence& to, bool has_left_out_faults) const {
-    if (!has_failed()) return;
     (lacks_record_ && !has_left_out_faults ? to.suspected_loss : to.unknowns.emplace_back()) =
         "a check ended the faults early, because " + problem_;
 }
@@ -103,18 +101,7 @@ bool QuietChecks::await(sim::Fiber& fiber, const std::function<std::string()>& l
 
 /// The checker of group.offsets-survive judges the responses.
 std::string QuietChecks::fetch_all_offsets(sim::Fiber& fiber, model::client::Admin& admin) const {
-    std::map<std::string, std::set<model::TopicPartition>> groups;
-    const auto add = [&](const std::string& group, const std::vector<std::string>& topics) {
-        for (const model::TopicPartition& each : world_.partitions()) {
-            if (sim::contains(topics, each.topic)) groups[group].insert(each);
-        }
-    };
-    const Plan& plan = world_.plan();
-    for (const ConsumerPlan& each : plan.consumers) {
-        if (each.membership) add(each.membership->group, subscribed_topics(plan, each));
-    }
-    for (const PipelinePlan& each : plan.pipelines) add(each.group, each.from);
-    for (auto& [group, partitions] : groups) {
+    for (auto& [group, partitions] : partitions_of_groups(world_)) {
         if (!fetch_offsets(fiber, admin, {.group = group, .require_stable = true},
                            run_.setup().sees_nodes, partitions))
             return fmt::format("the committed offsets of group {} cannot be read", group);

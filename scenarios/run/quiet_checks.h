@@ -32,6 +32,7 @@ public:
     bool has_failed() const { return !problem_.empty(); }
     /// Keeps a run with a failed check from passing. The exception is a missing record whose loss
     /// the scenario accepts, unless the early end has left out faults that the scenario asks for.
+    /// Requires: has_failed().
     void add_problem(checkers::OutsideEvidence& to, bool has_left_out_faults) const;
 
 private:

@@ -334,8 +334,10 @@ bool Run::heal() {
     const sim::Instant healed_at = simulation_.now();
     workload_->stop_sending();
     auto living = nodes_after_healing(*world_);
-    if (!living) give_up("phases.heal: " + living.error());
-    if (!living) return false;
+    if (!living) {
+        give_up("phases.heal: " + living.error());
+        return false;
+    }
     living_ = std::move(*living);
     faults_->heal(living_);
     world_->logins().heal();
@@ -489,7 +491,8 @@ checkers::OutsideEvidence Run::evidence_so_far(bool is_complete,
         if (each.kind == RunError::Kind::kIdleFault) outside.unknowns.push_back(each.what);
     }
     if (faults_) outside.impacts = faults_->stuck();
-    if (quiet_checks_) quiet_checks_->add_problem(outside, !faults_->errors().empty());
+    if (quiet_checks_ && quiet_checks_->has_failed())
+        quiet_checks_->add_problem(outside, !faults_->errors().empty());
     if (options_.external_clients) options_.external_clients->check_requests(outside);
     return outside;
 }

@@ -14,7 +14,7 @@ foreach(name IN ITEMS audit confirm connectors deletions java_clients junit real
                        ENVIRONMENT "PYTHONPATH=${modules}")
 endforeach()
 
-foreach(name IN ITEMS kafka_features stalls)
+foreach(name IN ITEMS kafka_features old_bugs stalls)
   assize_script_test(peers_${name} SCRIPT ${name}_test.py LABEL peers ARGUMENTS
                      $<TARGET_FILE:assize>)
   set_tests_properties(peers_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)

@@ -12,13 +12,14 @@ constexpr std::string_view kDirectoryOffline = "Stopping serving logs in dir";
 
 /// The level does not identify a fatal error, because Kafka's Logging.fatal() logs at ERROR.
 /// Source: KafkaThread, KafkaScheduler, ShutdownableThread, the FaultHandlers, Kafka.scala,
-/// BrokerServer, ReplicaManager and LogManager; ZooKeeperCriticalThread and ServiceUtils.
+/// BrokerServer, ReplicaManager, LogManager and CoordinatorLoaderImpl; ZooKeeperCriticalThread and
+/// ServiceUtils.
 // clang-format off
 constexpr auto kSignsOfErrors = std::to_array<std::string_view>({
     kDirectoryOffline, "Uncaught ", " uncaught exception", "Error due to (", " fault: ",
     "Fatal error", "Exiting Kafka", "Halting ", "Shutdown broker because",
     "Unable to propagate directory failure", "Severe unrecoverable error", "exiting abnormally",
-    "Exiting JVM with code", "] FATAL "});
+    "Exiting JVM with code", "] FATAL ", "Replaying record "});
 /// The JVM prints lines that start like this without the logging library.
 constexpr auto kSignsOfJvm = std::to_array<std::string_view>({
     "Exception in thread \"", "Error occurred during initialization", "# A fatal error",

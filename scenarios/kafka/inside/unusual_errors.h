@@ -8,7 +8,7 @@
 namespace assize::scenarios::real {
 
 /// Counts the exceptions in the logs of nodes that Kafka does not expect, such as a
-/// NullPointerException. Kafka expects its own exceptions, and those of I/O, timeouts and
+/// NullPointerException. Kafka expects its own exceptions, I/O errors, timeouts and
 /// interruptions. Each cause in a stack trace counts by itself.
 class UnusualErrors {
 public:

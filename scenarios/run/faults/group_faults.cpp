@@ -20,7 +20,7 @@ namespace {
 struct OffsetReader {
     bool stopped = false;
     std::uint64_t responses = 0;
-    /// The partitions that have had an offset in any response.
+    /// The partitions that the group reads, or that have had an offset in any response.
     std::set<model::TopicPartition> seen = {};
 };
 
@@ -48,6 +48,8 @@ constexpr FaultWords kReadOffsetsWords{"read the offsets of $1 every $2", "opera
 
 EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
     const auto reader = std::make_shared<OffsetReader>();
+    // A response leaves out the partitions without an offset, also if a commit was lost.
+    reader->seen = partitions_of_groups(tools.world)[read.group];
     const auto go_on_reading = [reader, read, sees_nodes = tools.sees_nodes](
                                    sim::Fiber& fiber, model::client::Admin& admin) {
         while (!reader->stopped) {

@@ -37,6 +37,21 @@ void Operator::begin(Job job) {
     });
 }
 
+std::map<std::string, std::set<model::TopicPartition>> partitions_of_groups(const World& world) {
+    std::map<std::string, std::set<model::TopicPartition>> groups;
+    const auto add = [&](const std::string& group, const std::vector<std::string>& topics) {
+        for (const model::TopicPartition& each : world.partitions()) {
+            if (sim::contains(topics, each.topic)) groups[group].insert(each);
+        }
+    };
+    const Plan& plan = world.plan();
+    for (const ConsumerPlan& each : plan.consumers) {
+        if (each.membership) add(each.membership->group, subscribed_topics(plan, each));
+    }
+    for (const PipelinePlan& each : plan.pipelines) add(each.group, each.from);
+    return groups;
+}
+
 bool fetch_offsets(sim::Fiber& fiber, model::client::Admin& admin, const fault::ReadOffsets& read,
                    bool sees_nodes, std::set<model::TopicPartition>& known) {
     using enum model::client::StableOffsets;

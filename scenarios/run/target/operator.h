@@ -1,7 +1,9 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "checkers/core/run_config.h"
@@ -70,6 +72,9 @@ private:
     sim::Mutex passwords_;
     int jobs_ = 0;
 };
+
+/// Returns the partitions that the members of each group of the plan read.
+std::map<std::string, std::set<model::TopicPartition>> partitions_of_groups(const World& world);
 
 /// Fetches the committed offsets of a group, and returns false if that fails. If the checkers
 /// cannot see the coordinator, which normally does that, emits an event for each partition in

@@ -232,16 +232,22 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
         return fmt::format("{} is in the ISR of {}, but has not caught up",
                            world_.name_of(*follower), name);
     }
-    if (state->is_reassigning() && names_of_dead(state->replicas).empty()) {
+    if (state->is_reassigning() && dead_awaited_by(*state).empty()) {
         return fmt::format("{} is still being reassigned", name);
     }
     return "";
 }
 
-std::vector<std::string> RecoveryCheck::names_of_dead(
-    const model::metadata::BrokerIds& brokers) const {
+// Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
+std::vector<std::string> RecoveryCheck::dead_awaited_by(
+    const model::metadata::PartitionRegistration& moved) const {
+    const model::metadata::BrokerIds awaited =
+        has_zookeeper() ? moved.replicas
+        : moved.adding.size() < moved.removing.size()
+            ? model::metadata::without(moved.replicas, moved.removing)
+            : moved.adding;
     std::vector<std::string> names;
-    for (const model::BrokerId broker : brokers) {
+    for (const model::BrokerId broker : awaited) {
         if (!must_be_alive(broker)) names.push_back(world_.name_of(broker));
     }
     return names;
@@ -252,7 +258,7 @@ std::string RecoveryCheck::stuck_moves() const {
     for (const model::TopicPartition& partition : all_partitions(world_)) {
         const auto* state = world_.registration(partition);
         if (!state || !state->is_reassigning()) continue;
-        const std::vector<std::string> dead = names_of_dead(state->replicas);
+        const std::vector<std::string> dead = dead_awaited_by(*state);
         if (dead.empty()) continue;
         moves.push_back(
             fmt::format("{} is still being moved to {}: {} {} down", to_string(partition),

@@ -58,7 +58,9 @@ private:
     const model::replication::Partition* leader_of(const model::TopicPartition& partition) const;
     /// Returns an ISR member that has lagged behind the leader for longer than a fetch takes.
     std::optional<model::BrokerId> stalled_follower(const model::TopicPartition& partition) const;
-    std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
+    /// Returns the brokers outside `living` for which the reassignment of a partition may wait.
+    std::vector<std::string> dead_awaited_by(
+        const model::metadata::PartitionRegistration& moved) const;
 
     const World& world_;
     std::set<std::string> living_;

@@ -174,7 +174,7 @@ struct HuntResult {
     /// One example run for data loss, for each known cause of violations, and for each kind of
     /// inconclusive run. The keys are, respectively, kLossExample, kCaveatExample followed by the
     /// id of the cause, and the keys of `open`. The keys of `effects` follow kEffectExample, and
-    /// those of `unusual_errors` follow kErrorExample.
+    /// the keys of `unusual_errors` follow kErrorExample.
     std::map<std::string, ExampleRun> examples = {};
     /// For each guarantee that was exercised, the number of runs that violated it.
     std::map<std::string, std::int64_t> violations = {};

@@ -32,6 +32,10 @@ TEST_F(LogTailTest, an_error_has_its_message_and_its_exception) {
     EXPECT_TRUE(tail_.read().empty());
 }
 
+TEST_F(LogTailTest, a_record_that_a_coordinator_cannot_replay_is_an_error) {
+    EXPECT_EQ(log("ERROR Replaying record a from __consumer_offsets-0 failed. (b)").size(), 1u);
+}
+
 TEST_F(LogTailTest, ordinary_lines_are_no_errors) {
     EXPECT_TRUE(tail_.read().empty());
     EXPECT_TRUE(log("ERROR Error for partition a-0 at offset 3 (b)\nc.Error: Fatal error").empty());

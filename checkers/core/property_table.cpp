@@ -60,7 +60,7 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
     {Property::kReadCommitted, "isolation.read-committed", PropertyCategory::kIsolation,
      "consumers with read_committed read no records of open or aborted transactions"},
     {Property::kClusterRecovers, "liveness.cluster-recovers", PropertyCategory::kLiveness,
-     "after healing each partition has a leader, and all replicas are in sync"},
+     "after healing each partition has a leader, all replicas are in sync, and moves have ended"},
     {Property::kConsumersCatchUp, "liveness.consumers-catch-up", PropertyCategory::kLiveness,
      "after healing each consumer reads up to the end of its partitions"},
     {Property::kGroupStabilises, "liveness.group-stabilises", PropertyCategory::kLiveness,

@@ -101,10 +101,8 @@ std::optional<std::int64_t> first_mismatch(const PartitionFiles& partition, cons
         if (other.at(offset) && other.at(offset)->leader_epoch == record.leader_epoch)
             end = std::max(end, offset + 1);
     }
-    // Each replica applies the retention by itself. After a loss, a record of another age can have
-    // the offset that must be kept.
-    const std::int64_t kept =
-        partition.lost.empty() ? partition.first_to_keep.value_or(other.start) : other.start;
+    // Each replica applies the retention by itself.
+    const std::int64_t kept = partition.first_to_keep.value_or(other.start);
     const std::int64_t start = std::max(partition.read_from, std::min(other.start, kept));
     for (const auto& [offset, record] : one.records) {
         if (offset < start || offset >= end) continue;

@@ -245,15 +245,22 @@ std::optional<std::int64_t> DueDeletions::first_to_keep(std::uint32_t partition)
     const Sighting now{0, clock_.last_event(), limits(name, clock_.now(), false),
                        limits(name, clock_.now(), true)};
     const std::vector<Limits> earlier = limits_before_changes(name);
+    const auto must_stay = [&](std::int64_t offset, const state::SentBatch& batch) {
+        const auto early = judge(now, earlier, offset, batch);
+        return early && early->is_certain && !early->is_by_clock;
+    };
     std::optional<std::int64_t> first;
+    std::optional<bool> must_all_stay;  // This also covers the batches whose offsets are unknown.
     for (const state::SentBatch& each : ledger_.sends().batches()) {
-        if (each.partition != partition || each.base_offset == state::kNoOffset) continue;
-        const std::int64_t last = each.base_offset + each.records - 1;
-        if (first && *first <= last) continue;
-        const auto early = judge(now, earlier, last, each);
-        if (early && early->is_certain && !early->is_by_clock) first = last;
+        if (each.partition != partition) continue;
+        must_all_stay = must_all_stay.value_or(true) && must_stay(0, each);
+        if (each.base_offset == state::kNoOffset) continue;
+        // An operator can delete a part of a batch.
+        for (const std::int64_t offset : {each.base_offset, each.base_offset + each.records - 1}) {
+            if (offset < first.value_or(INT64_MAX) && must_stay(offset, each)) first = offset;
+        }
     }
-    return first;
+    return !first && must_all_stay == true ? 0 : first;
 }
 
 /// `earlier` has the limits just before each change of the settings took effect.

@@ -38,8 +38,8 @@ public:
     /// `batch` carried the record, and may be null.
     std::optional<EarlyDeletion> of_record(std::uint32_t partition, std::int64_t offset,
                                            const state::SentBatch* batch) const;
-    /// Returns the lowest offset of an acknowledged batch's last record that no broker may have
-    /// deleted yet, whatever clients cannot know. The log must not start after this offset.
+    /// Returns the lowest offset whose deletion is certainly not due yet, so that no log may start
+    /// after it. Returns std::nullopt if no such offset is known.
     std::optional<std::int64_t> first_to_keep(std::uint32_t partition) const;
     /// Returns std::nullopt if the settings let compaction remove records of the batch.
     std::optional<EarlyDeletion> of_compacted(const state::SentBatch* batch) const;

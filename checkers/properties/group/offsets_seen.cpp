@@ -96,7 +96,10 @@ private:
     /// classic group, that must have lasted for offsets.retention.minutes. A member that has lost
     /// its partition may have been removed long before it noticed, so it does not count.
     bool may_have_expired(const CommitRequest& commit, sim::Instant until) const {
-        const sim::Duration retention = run_.setup().cluster.offsets_retention;
+        // One wrong clock can stamp the commit, and another one can measure its age.
+        const std::int64_t error_ms = run_.white_box().retention().largest_clock_error_ms();
+        const sim::Duration retention =
+            run_.setup().cluster.offsets_retention - sim::Duration::milliseconds(2 * error_ms);
         if (until - commit.began_at < retention) return false;
         const state::ReadSpans& spans = run_.ledger().read_spans();
         const std::string_view topic = topic_of(run_.ledger().partition_name(partition_));

@@ -156,8 +156,6 @@ std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnde
                                              checkers::CheckerSet& checked,
                                              checkers::OutsideEvidence& outside) {
     auto claims = checkers::files::claims_of_loss(checked.run_state());
-    // The records of real clients do not carry the names by which the files are searched.
-    if (plan.real_clients) claims.clear();
     for (const auto& [topic, id] : image.topics.ids_by_name()) {
         for (std::size_t i = 0; i < image.topics.find(id)->partitions.size(); ++i)
             claims.try_emplace(fmt::format("{}-{}", topic, i));
@@ -170,7 +168,10 @@ std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnde
     FileFindings findings;
     for (auto& [name, lost] : claims) {
         PartitionFiles partition = events_of_partition(name, checked.run_state());
-        partition.lost = std::move(lost);
+        // After a loss, a record of another age can have the offset that had to be kept.
+        if (!lost.empty()) partition.first_to_keep.reset();
+        // The records of real clients do not carry the names by which the files are searched.
+        if (!plan.real_clients) partition.lost = std::move(lost);
         const auto* topic = image.topics.find(checkers::topic_of(name));
         const auto* state =
             topic ? topic->partition(std::stoi(name.substr(name.rfind('-') + 1))) : nullptr;

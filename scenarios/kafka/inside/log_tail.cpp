@@ -12,8 +12,8 @@ constexpr std::string_view kDirectoryOffline = "Stopping serving logs in dir";
 
 /// The level does not identify a fatal error, because Kafka's Logging.fatal() logs at ERROR.
 /// Source: KafkaThread, KafkaScheduler, ShutdownableThread, the FaultHandlers, Kafka.scala,
-/// BrokerServer, ReplicaManager, LogManager and CoordinatorLoaderImpl; ZooKeeperCriticalThread and
-/// ServiceUtils.
+/// BrokerServer, ReplicaManager, LogManager, CoordinatorLoaderImpl and CoordinatorRuntime;
+/// ZooKeeperCriticalThread and ServiceUtils.
 // clang-format off
 constexpr auto kSignsOfErrors = std::to_array<std::string_view>({
     kDirectoryOffline, "Uncaught ", " uncaught exception", "Error due to (", " fault: ",

@@ -465,7 +465,7 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
         field<&P::flush_before_abort, FlagCodec>(
             "flush_before_abort", "it waits for its sends before such an abort; default: false"),
         field<&P::restart_when_fenced, FlagCodec>(
-            "restart_when_fenced", "it replaces a fenced producer; default: false, it stops"),
+            "restart_when_fenced", "it creates a new producer after it is fenced; default: false"),
         field<&P::timestamps, OneOrListCodec<TimestampCodec>>(
             "timestamps",
             "of its records: a distance from its clock such as \"-2h\", or milliseconds since "

@@ -109,6 +109,18 @@ class Causes(unittest.TestCase):
         self.assertEqual(said.count("starts a clean shutdown"), 1, said)
         self.assertIn("keeps broker-1 down", said)
 
+    def test_a_wrong_clock_can_let_an_offset_expire_in_the_view_of_clients_too(self):
+        more = """
+            consumer = [{ topics = ["orders"], group = "g", commit = "after", leaves = "5s" }]
+            fault = [{ at = "8s", clock_jump = { target = "brokers", by = "5m" } },
+                     { at = "6s", read_offsets = { group = "g" } }]
+            """
+        said = self.said(more, "--clients-only", "--set=phases.faults=15s",
+                         "--set=cluster.config.offsets.retention.minutes=1",
+                         "--set=cluster.config.offsets.retention.check.interval.ms=1000")
+        self.assertIn("the offsets of group g", said)
+        self.assertNotIn("group.offsets-survive", said)
+
     def test_checks_need_a_member_in_each_group(self):
         late = '[[consumer]]\ntopics = ["orders"]\ngroup = "late"\njoins = "900ms"\n'
         self.assertIn("the first check comes before any member joins the group 'late'",

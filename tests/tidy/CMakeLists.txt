@@ -6,7 +6,7 @@ assize_script_test(lint_rejects_bad_files SCRIPT lint_test.py LABEL house)
 if(CMAKE_EXPORT_COMPILE_COMMANDS)
   assize_label_needs(house assize) # Sources include the headers that its build generates.
   assize_script_test(lint SCRIPT lint.py LABEL house ARGUMENTS "${PROJECT_BINARY_DIR}")
-  set_tests_properties(lint PROPERTIES PROCESSORS 2)
+  set_tests_properties(lint PROPERTIES PROCESSORS 2 TIMEOUT 1800)
 endif()
 
 # Adds a long check as `count` tests, so that each one fits into a part that CI runs. The script

@@ -65,6 +65,7 @@ std::vector<Variations::Key> Variations::run_unknown(std::span<const Plan> plans
     std::vector<VariationRuns*> trials_of_jobs;
     for (const Plan& plan : plans) {
         const Key key = keys.emplace_back(hash_if_valid(plan));
+        // NOLINTNEXTLINE(misc-const-correctness): `trials_of_jobs` changes it.
         VariationRuns& trial = known_[key].trial;
         if (trial.failed == tries && until == Until::kFirstFailure) break;
         if (!key || trial.runs > 0 || sim::contains(trials_of_jobs, &trial)) continue;

@@ -121,6 +121,18 @@ class Causes(unittest.TestCase):
         self.assertIn("the offsets of group g", said)
         self.assertNotIn("group.offsets-survive", said)
 
+    def test_a_check_sees_that_a_fenced_producer_has_stopped_unless_it_restarts(self):
+        pause = 'fault = [{ at = "1s", pause = "producer-1", for = "4s" }]'
+        options = [f"--set={each}" for each in (
+            "phases.faults=50s", 'phases.checks=["15s", "45s"]', "producer.0.transactional_id=p",
+            "producer.0.records_per_transaction=5", "producer.0.config.transaction.timeout.ms=2000",
+            "cluster.features.transaction.version=1",
+            "cluster.config.transaction.abort.timed.out.transaction.cleanup.interval.ms=500")]
+        self.assertIn("the producers have written only", self.said(pause, *options))
+        restarted = self.said(pause, *options, "--set=producer.0.restart_when_fenced=true")
+        self.assertIn("the run passes", restarted)
+        self.assertNotIn("the producers have written only", restarted)
+
     def test_checks_need_a_member_in_each_group(self):
         late = '[[consumer]]\ntopics = ["orders"]\ngroup = "late"\njoins = "900ms"\n'
         self.assertIn("the first check comes before any member joins the group 'late'",

@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include "model/planted_bug_list.h"
-#include "scenarios/plan/records/send_stream.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 
@@ -35,25 +34,6 @@ TEST(QuietChecks, account_for_all_records_of_a_healthy_run) {
         EXPECT_EQ(checked.log.number(checked.all("quiet_check_ended").back(), "records"),
                   checked.result.stats.records_acked);
     }
-}
-
-TEST(QuietChecks, see_that_a_fenced_producer_has_stopped_unless_it_restarts) {
-    Plan plan = with_checks(plan_with_transactions(), {12_s, 38_s});
-    plan.cluster.settings["transaction.abort.timed.out.transaction.cleanup.interval.ms"] = "500";
-    plan.producers.resize(1);
-    ProducerPlan& producer = plan.producers.front();
-    producer.config["transaction.timeout.ms"] = "2000";
-    producer.transactions->records = 2;
-    // The first transaction waits too long for its second record.
-    const SendPlan first = *SendStream(producer).peek();
-    producer.rule.reset();
-    producer.sends.assign(42, first);
-    for (std::int64_t i = 1; i < 42; ++i)
-        producer.sends[static_cast<std::size_t>(i)].at = i == 1 ? 6_s : 20_s + 100_ms * i;
-    EXPECT_THAT(record(plan).texts("quiet_check_ended", "problem"),
-                Contains(HasSubstr("have written only 0")));
-    producer.transactions->restart_when_fenced = true;
-    EXPECT_THAT(record(plan).texts("quiet_check_ended", "problem"), ElementsAre("", ""));
 }
 
 TEST(QuietChecks, see_an_early_deletion_that_is_due_by_the_end) {

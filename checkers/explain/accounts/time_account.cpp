@@ -24,6 +24,8 @@ struct ClientWaits {
     sim::Duration ignores = kNoticedWait;  // Stalls up to this length are ignored.
     std::vector<TimeSpan> waits = {};
     std::vector<sim::Instant> progress = {};
+    /// The end of the last successful commit, after which a producer may have no more records.
+    sim::Instant last_commit = sim::Instant::origin();
 
     /// Adds a wait. If the new wait starts within the previous wait, extends the previous wait.
     void add_wait(TimeSpan wait) {
@@ -44,10 +46,11 @@ struct ClientWaits {
     void add(const ClientWaits& other) {
         std::ranges::copy(other.waits, std::back_inserter(waits));
         std::ranges::copy(other.progress, std::back_inserter(progress));
+        last_commit = std::max(last_commit, other.last_commit);
     }
     /// Requires: stalls() was called.
     bool resumes_after(TimeSpan stall) const {
-        return !progress.empty() && progress.back() >= stall.to;
+        return last_commit >= stall.to || (!progress.empty() && progress.back() >= stall.to);
     }
 
     /// Returns the periods longer than `ignores` in which records waited and the client made no
@@ -111,6 +114,8 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
     if (transaction.end_began == state::kNoEvent) return;
     waits.add_wait({times.of(transaction.end_began),
                     end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
+    if (transaction.is_reported(state::Transaction::End::kCommit))
+        waits.last_commit = std::max(waits.last_commit, times.of(transaction.ended));
 }
 
 /// Like add_send(), but counts only the time in which the producer waits for the cluster. Each

@@ -148,6 +148,13 @@ class Outages(unittest.TestCase):
         _, verdict = run(silent, verdict["advice"][0]["set"])
         self.assertLess(seconds(verdict["account"]["longest_write_outage"]["span_ms"]), 13)
 
+    def test_a_late_commit_ends_an_outage_although_the_producer_has_no_more_records(self):
+        scenario = """topic = [{ name = "t" }]
+producer = [{ topic = "t", rate = 10, records = 3, transactional_id = "pay" }]
+""" + faults(30, 'at = "0s", message = { api = "EndTxn", fate = "delay", by = "20s", nth = 1 }')
+        page, _ = run(scenario, ["phases.warm_up=0s", "producer.0.records_per_transaction=3"])
+        self.assertIn("writes stopped for 20 s", page)
+
     def test_an_outage_names_the_later_stops_of_its_broker(self):
         again = [f'at = "{at}s", crash = "broker-1", for = "9950ms"' for at in (5, 15, 25)]
         page, _ = run(WRITER + faults(40, *again), ["topic.0.assignment=[[1]]"])

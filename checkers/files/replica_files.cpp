@@ -76,7 +76,7 @@ std::string holding(const StoredLog& log, std::int64_t offset) {
 std::string difference_at(std::int64_t offset, const StoredLog& one, const StoredLog& other) {
     const StoredRecord *own = one.at(offset), *others = other.at(offset);
     if (!own) {
-        return fmt::format("the log of {} ends at offset {}, and that of {} at offset {}",
+        return fmt::format("the log of {} ends at offset {}, and the log of {} at offset {}",
                            one.of->broker, one.end, other.of->broker, other.end);
     }
     if (offset < other.start) {

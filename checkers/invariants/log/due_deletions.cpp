@@ -253,7 +253,7 @@ std::optional<std::int64_t> DueDeletions::first_to_keep(std::uint32_t partition)
     std::optional<bool> must_all_stay;  // This also covers the batches whose offsets are unknown.
     for (const state::SentBatch& each : ledger_.sends().batches()) {
         if (each.partition != partition) continue;
-        must_all_stay = must_all_stay.value_or(true) && must_stay(0, each);
+        if (!first) must_all_stay = must_all_stay.value_or(true) && must_stay(0, each);
         if (each.base_offset == state::kNoOffset) continue;
         // An operator can delete a part of a batch.
         for (const std::int64_t offset : {each.base_offset, each.base_offset + each.records - 1}) {

@@ -84,19 +84,23 @@ void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Dis
     }
 }
 
-PartitionFiles events_of_partition(const std::string& name, const checkers::RunState& run) {
+PartitionFiles events_of_partition(const std::string& name, const checkers::RunState& run,
+                                   std::vector<checkers::files::LossClaim> lost) {
     PartitionFiles partition{.name = name,
                              .is_compacted = run.may_compact(name),
                              .had_unclean_election = run.losses().unclean_in_view().contains(name),
                              .last_event = run.last_event()};
+    partition.lost = std::move(lost);
     const std::uint32_t number = run.ledger().find_partition(name);
     if (number == checkers::state::kNoNumber) return partition;
     if (const auto* read = run.ledger().record_index().final_read(number)) {
         partition.read_from = read->final_from;
         partition.read_end = read->final_end;
     }
-    // A replica may delete the segments that are in the remote store.
-    if (!run.deletions().ever_had(checkers::topic_of(name), "remote.storage.enable", "true"))
+    // A replica may delete the segments that are in the remote store. And after a loss, a record of
+    // another age can have the offset that had to be kept.
+    if (partition.lost.empty() &&
+        !run.deletions().ever_had(checkers::topic_of(name), "remote.storage.enable", "true"))
         partition.first_to_keep = run.deletions().first_to_keep(number);
     return partition;
 }
@@ -167,12 +171,11 @@ std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnde
     }
     FileFindings findings;
     for (auto& [name, lost] : claims) {
-        PartitionFiles partition = events_of_partition(name, checked.run_state());
-        // After a loss, a record of another age can have the offset that had to be kept.
-        if (!lost.empty()) partition.first_to_keep.reset();
-        // The records of real clients do not carry the names by which the files are searched.
-        if (!plan.real_clients) partition.lost = std::move(lost);
         const auto* topic = image.topics.find(checkers::topic_of(name));
+        PartitionFiles partition = events_of_partition(name, checked.run_state(), std::move(lost));
+        // The records of real clients do not carry the names by which the files are searched.
+        if (plan.real_clients) partition.lost.clear();
+        if (!topic && partition.lost.empty()) continue;
         const auto* state =
             topic ? topic->partition(std::stoi(name.substr(name.rfind('-') + 1))) : nullptr;
         if (topic) partition.topic_id = to_string(topic->id);

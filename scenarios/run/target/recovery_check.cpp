@@ -238,6 +238,7 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
     return "";
 }
 
+// The model's controller has the same rule. This copy keeps the check independent of the model.
 // Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
 std::vector<std::string> RecoveryCheck::dead_awaited_by(
     const model::metadata::PartitionRegistration& moved) const {

@@ -132,7 +132,7 @@ TEST_F(ReplicaFilesTest, a_replica_must_reach_the_high_watermark_after_compactio
     add(kInSync, stored(0));
     ASSERT_EQ(result(), Result::kViolated);
     EXPECT_THAT(verdict_.find(Property::kHighWatermark)->summary,
-                HasSubstr("broker-1 ends at offset 3, and that of broker-2 at offset 1"));
+                HasSubstr("broker-1 ends at offset 3, and the log of broker-2 at offset 1"));
 }
 
 TEST_F(ReplicaFilesTest, logs_that_cannot_be_read_leave_the_run_undecided) {

@@ -121,6 +121,8 @@ void ThreadLoop::spend_time(std::int64_t call) {
 
 void ThreadLoop::on_call() {
     Call call(fiber_, guest_, thread_);
+    has_current_clock_ = wakes_nobody(call);
+    if (has_current_clock_) return;
     const CallRow row = row_of_call(call.number());
     const bool is_free = guest_.sandbox.short_reads != ShortReads::kOrdinary &&
                          call.number() == kPread && call[2] <= kLongestShortRead;

@@ -87,6 +87,10 @@ struct CallRow {
     CallResult (*handler)(Call&);
 };
 
+/// Returns true if the call wakes a private futex for which no thread waits. glibc makes such a
+/// call after each wait on a condition. It has no effect, so it needs no time and no handler.
+bool wakes_nobody(const Call& call);
+
 // Each of these functions returns the rows of the file of the same name.
 std::vector<CallRow> waiting_calls();
 std::vector<CallRow> lock_calls();

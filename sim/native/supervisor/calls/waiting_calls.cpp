@@ -15,6 +15,8 @@ namespace assize::supervisor {
 
 namespace {
 
+constexpr int kFutex = 202;
+
 /// Converts the timespec at `address` to a deadline. The time is relative unless `clock` is given.
 /// For a timeval, `unit` is 1000.
 /// Departs: A later jump of the wall clock does not move an absolute deadline.
@@ -182,6 +184,11 @@ CallResult take_signal(Call& call) {
 
 }  // namespace
 
+bool wakes_nobody(const Call& call) {
+    return call.number() == kFutex && call.as_int(1) == FUTEX_WAKE_PRIVATE &&
+           !sim::find_by(call.thread.process.futex_waiters, call[0], &FutexWaiter::address);
+}
+
 std::vector<CallRow> waiting_calls() {
     using C = Call&;
     // clang-format off
@@ -189,7 +196,7 @@ std::vector<CallRow> waiting_calls() {
         {24, "sched_yield", yield_processor},
         {35, "nanosleep", [](C c) { return sleep_until(c, deadline_at(c, c[0]), c[1]); }},
         {230, "clock_nanosleep", sleep_on_clock},
-        {202, "futex", use_futex},
+        {kFutex, "futex", use_futex},
         {232, "epoll_wait", [](C c) { return wait_in_epoll(c, deadline_in_ms(c, 3), 0); }},
         {281, "epoll_pwait", [](C c) { return wait_in_epoll(c, deadline_in_ms(c, 3), c[4]); }},
         {441, "epoll_pwait2", [](C c) { return wait_in_epoll(c, deadline_at(c, c[3]), c[4]); }},

@@ -322,4 +322,10 @@ def wakes_by_bits():
         time.sleep(1)
 
 
+def wakes_nobody():
+    """At the cost of an ordinary call, these wake-ups would take more than a second."""
+    word = ctypes.c_int()
+    say(sum(LIBC.syscall(202, ctypes.byref(word), 129, 1) for _ in range(20_000)))
+
+
 globals()[sys.argv[1]]()

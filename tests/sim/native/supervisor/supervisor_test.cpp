@@ -325,7 +325,8 @@ TEST_F(Supervised, the_calls_of_stock_servers_behave_as_on_linux) {
         {"deadlocks", "2 Resource deadlock avoided\n2 locked\n"},
         {"uses_offsets", "3 bcd\n"},
         {"locks_a_range", "2 interrupted\n5 locked\n"},
-        {"wakes_by_bits", "2 2\n3 1\n"}};
+        {"wakes_by_bits", "2 2\n3 1\n"},
+        {"wakes_nobody", "0 0\n"}};
     for (const auto& [program, output] : outputs) {
         Computer machine;
         EXPECT_EQ(machine.output_of(python(program)), output) << program;

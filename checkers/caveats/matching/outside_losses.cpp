@@ -23,6 +23,12 @@ public:
         if (left_behind_.contains(leader))
             losses.push_back(
                 {name_, 0, 0, leader, now->leader_epoch, now.id, Loss::Cause::kStaleMinIsr});
+        // A replica that has crashed leaves the ELR when it registers again. The same record can
+        // elect the last known leader (KIP-966).
+        const auto has_left = [&](std::int32_t id) { return has_restarted(id, now.id); };
+        if (before && before->isr.empty() && now->elr.empty() && leader == last_leader_)
+            std::erase_if(eligible_, has_left);
+        if (now->leader) last_leader_ = now->leader;
         check_leader(now.id, losses);
         for (const std::int32_t broker : now->isr) {
             const bool is_back = !before || !sim::contains(before->isr, broker) ||
@@ -59,6 +65,14 @@ public:
 private:
     bool runs(std::int32_t broker, sim::EventId event) const {
         return seen_.history().was_running(seen_.setup().node_name(broker), just_after(event));
+    }
+
+    /// Returns true if the broker runs again after a crash, and has not caught up or led since.
+    bool has_restarted(std::int32_t broker, sim::EventId before) const {
+        const std::string name = seen_.setup().node_name(broker);
+        const Where since{name, {}, sim::value_or(healed_at_, broker, created_), before};
+        const auto is_crash = [](const auto& each) { return each->death != sim::Death::kReturned; };
+        return runs(broker, before) && seen_.history().has<sim::ProcessDied>(since, is_crash);
     }
 
     /// Returns the last power loss or wipe of a replica that has not caught up or led since.
@@ -115,6 +129,7 @@ private:
     Past<model::PartitionChanged> state_;
     /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
     std::set<std::int32_t> eligible_;
+    std::optional<std::int32_t> last_leader_;
     std::map<std::int32_t, sim::EventId> healed_at_;
     /// The replicas that entered the ELR while the leader had an old min.insync.replicas.
     std::set<std::int32_t> left_behind_;

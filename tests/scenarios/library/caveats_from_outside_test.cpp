@@ -272,6 +272,21 @@ TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_no_poll_shows_the_electi
     EXPECT_EQ(cause, checkers::find_caveat(elections.caveat));
 }
 
+/// broker-2 has all records, but it leaves the ELR when it registers after its crash.
+TEST(CaveatsFromOutside, explain_the_loss_of_a_last_known_leader) {
+    const std::vector<std::string> settings{
+        R"(topic=[{name="t",assignment=[[1,2,3]],config={"min.insync.replicas"=2}}])",
+        R"(producer=[{topic="t",rate=5}])",
+        "consumer=[]",
+        R"(cluster={disk={nothing_survives="100%",everything_survives="0%"}})",
+        R"(phases={faults="40s"})",
+        R"(fault=[{at="1s",shut_down="broker-3",for="35s"},{at="5s",crash="broker-2",for="25s"},)"
+        R"({at="18s",power_loss="broker-1",for="1s"}])"};
+    const Scenario scenario = read_library_file("leader_crash", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    EXPECT_TRUE(names_caveat(verdict, "all-replicas-lose-data"));
+}
+
 TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {
     const auto cause_in = [](const std::string& name) {
         const Scenario scenario = read_library_file(name);

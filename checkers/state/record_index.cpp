@@ -264,9 +264,13 @@ void RecordIndex::settle_overwritten() {
 void RecordIndex::enter_seen_fates(const CommittedRead& read) {
     sends_.for_each([&](SendRef send) {
         for_each_location(send, [&](const RecordLocation& each) {
-            const bool is_kept =
-                each.final_read != kNoEvent && !compaction_.partitions[each.partition];
-            const TransactionFate fate = read.fate_of(send, each.partition, each.offset, is_kept);
+            const bool is_compacted = compaction_.partitions[each.partition];
+            const bool is_found = each.final_read != kNoEvent;
+            // A record that compaction may have removed counts like one below the log start offset.
+            const bool is_gone =
+                is_compacted && !is_found && each.offset < read.stable_end(each.partition);
+            const TransactionFate fate = read.fate_of(
+                send, each.partition, is_gone ? kNoOffset : each.offset, is_found && !is_compacted);
             update_location(send, each.partition, each.offset,
                             [&](RecordLocation& at) { at.seen_fate = fate; });
             offsets_[each.partition].update(each.offset, [&](OffsetRow& row) {
@@ -287,6 +291,10 @@ RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
     const auto is_aborted = [&](const OffsetRow& row) {
         return fate_of(row) == TransactionFate::kAborted;
     };
+    // Clients cannot tell whether such a record was aborted, or committed and then replaced.
+    const auto may_be_aborted = [&](const OffsetRow& row) {
+        return row.seen_fate == TransactionFate::kOpen && row.fate != OffsetFate::kRead;
+    };
     // Truncation removed the records beyond the end of the log, so compaction does not decide their
     // fate. But the replicas that had these records may have compacted them before that.
     const ReadSpan* log = final_[partition];
@@ -296,6 +304,7 @@ RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
     std::set<std::uint32_t> with_value;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
         if (is_behind(offset) ? row.aborted_before_loss : is_aborted(row)) return;
+        if (may_be_aborted(row) && !compaction_.expired_tombstones.contains(row.send)) return;
         const bool is_committed =
             row.fate == OffsetFate::kRead || !sees_nodes_ ||
             (row.written != kNoNumber && logs_.written()[row.written].committed != kNoEvent);
@@ -314,7 +323,8 @@ RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
                 (is_replaced || is_expired || is_aborted(row) || row.aborted_before_loss);
             return rows.set(offset, row);
         }
-        if (is_replaced || is_aborted(row) || (is_expired && !with_value.contains(key_of(row)))) {
+        if (is_replaced || is_aborted(row) || may_be_aborted(row) ||
+            (is_expired && !with_value.contains(key_of(row)))) {
             row.compacted_elsewhere = offset < cleaned_end;
             row.is_expired_tombstone = is_expired;
             if (row.fate != OffsetFate::kRead) row.fate = OffsetFate::kDeleted;

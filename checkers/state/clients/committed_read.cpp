@@ -44,7 +44,8 @@ TransactionFate CommittedRead::fate_of(SendRef send, std::uint32_t partition, st
     if (transaction.is_reported(Transaction::End::kAbort)) return kAborted;
     if (is_visible_[number]) return kCommitted;
     const bool is_rejected = transaction.outcome == model::TransactionOutcome::kRefused;
-    return is_passed || is_rejected ? kAborted : kOpen;
+    const bool is_abandoned = offset < read.begin && transaction.asked != Transaction::End::kCommit;
+    return is_passed || is_rejected || is_abandoned ? kAborted : kOpen;
 }
 
 }  // namespace assize::checkers::state

@@ -128,5 +128,19 @@ TEST(ClientsAlone, take_a_marker_that_the_leader_lacks_for_a_transaction_that_ne
     EXPECT_EQ(found.without_nodes, Names{"liveness.transactions-close"}) << found.log;
 }
 
+TEST(ClientsAlone, do_not_take_a_compacted_transaction_of_unknown_result_for_aborted) {
+    const std::vector<std::string> settings{
+        R"(cluster.config={"log.cleaner.backoff.ms"=1000})",
+        R"(topic=[{name="t",config={"cleanup.policy"="compact","segment.ms"=1000,)"
+        R"("min.cleanable.dirty.ratio"=0.01}}])",
+        R"(producer=[{topic="t",rate=5,keys=3,transactional_id="p",records_per_transaction=2}])",
+        R"(consumer=[{topics=["t"],config={"isolation.level"="read_committed"}}])",
+        R"(phases={faults="30s"})",
+        R"(fault=[{at="1s",message={api="EndTxn",side="response",fate="hold"},for="3s"},)"
+        R"({at="3s",crash="producer-1",for="2s"}])"};
+    const Comparison found = compare(read_library_file("leader_crash", settings));
+    EXPECT_TRUE(found.without_nodes.empty()) << found.log;
+}
+
 }  // namespace
 }  // namespace assize::scenarios

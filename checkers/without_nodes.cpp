@@ -100,7 +100,7 @@ bool is_logged_by_nodes(const sim::Event& event) {
     return EventOf<BecameFollower, BecameLeader, BrokerFencingChanged, BrokerRegistered,
                    BrokerRegistrationAccepted, BrokerRegistrationFailed, CoordinatorLoaded,
                    GroupMemberRemoved, IsrCommitted, LogDirectoryFailed, LogTruncated,
-                   TransactionStateChanged>::lists(event.kind);
+                   SegmentDeleted, TransactionStateChanged>::lists(event.kind);
 }
 
 void WithoutNodes::discard_unfounded(Findings& findings) const {

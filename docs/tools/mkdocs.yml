@@ -62,6 +62,7 @@ nav:
           - findings/producer-snapshot-keeps-one-batch.md
           - findings/removed-replica-stays-eligible.md
           - findings/restarted-coordinator-writes.md
+          - findings/rolled-index-not-synced.md
           - findings/stale-min-isr.md
           - findings/static-leader-misses-partitions.md
           - findings/static-member-skips-second-round.md

@@ -61,7 +61,7 @@ class RealHuntTest(unittest.TestCase):
             done = subprocess.run([PROGRAM, "run", HUNTS / f"{name}.toml", "--on=kafka:4.4.0",
                                    f"--seed={seed}", "--out", out],
                                   capture_output=True, text=True, check=False)
-            if done.stdout.startswith(("VIOLATED", "STUCK")):
+            if done.stdout.startswith(("VIOLATED", "STUCK", "DATA LOST")):
                 break
         return " ".join(done.stdout.split())
 
@@ -70,6 +70,11 @@ class RealHuntTest(unittest.TestCase):
         self.assertRegex(text, r"Error starting LogManager .*CorruptRecordException")
         self.assertIn("The cause is the known Kafka bug no-start-after-power-loss.", text)
         self.assertNotIn("(shut down)", text)
+
+    def test_a_segment_with_an_unsynced_time_index_is_deleted_too_early(self):
+        text = self.first_expected_run("rolled_index_not_synced")
+        self.assertRegex(text, r"^DATA LOST: 10 of 11 .* known Kafka bug rolled-index-not-synced")
+        self.assertIn("broker-1 deletes offsets 0 to 9 of orders-0, because", text)
 
     def test_a_restarted_coordinator_makes_its_replica_differ(self):
         text = self.first_expected_run("restarted_coordinator_writes")

@@ -61,6 +61,13 @@ void LoggedEvents::take(std::string_view line, sim::Instant now, sim::Emitter em
          {0, 2, 4},
          &Self::on_isr},
         {"[UnifiedLog partition=*, dir=*] Truncating to offset *", {0, 2}, &Self::on_truncation},
+        {"[UnifiedLog partition=*, dir=*] Incremented log start offset to * due to segment*",
+         {0, 2},
+         &Self::on_log_start},
+        {"[UnifiedLog partition=*, dir=*] Deleting segment LogSegment(baseOffset=*, size=*, *"
+         "largestRecordTimestamp=0) due to *retention time*",
+         {0, 2, 3},
+         &Self::on_undated_segment},
         {"] Fencing broker * because its session has timed out*", {0}, &Self::on_fencing},
         {"] Finished loading of metadata from * with epoch * in *", {0, 1}, &Self::on_coordinator},
         {"] Finished loading offsets and group metadata from * in * for epoch *",
@@ -146,6 +153,19 @@ void LoggedEvents::on_truncation(const Fields& fields) {
     emit(model::LogTruncated{node_, "", from, to, kNotLogged, std::min(replica.high_watermark, to),
                              kNotLogged},
          "records", fields[0], to, from);
+}
+
+void LoggedEvents::on_log_start(const Fields& fields) {
+    replicas_[fields[0]].log_start = std::atoll(fields[1].c_str());
+}
+
+/// The event also covers the later segments that the broker deletes at the same time.
+void LoggedEvents::on_undated_segment(const Fields& fields) {
+    const std::int64_t base = std::atoll(fields[1].c_str()), end = replicas_[fields[0]].log_start;
+    if (end <= base) return;
+    emit(model::SegmentDeleted{node_, "", base, end, std::atoll(fields[2].c_str()), 0, kNotLogged,
+                               model::RetentionReason::kTime},
+         "records", fields[0], base, end);
 }
 
 void LoggedEvents::on_fencing(const Fields& fields) {

@@ -13,11 +13,12 @@
 namespace assize::scenarios::real {
 
 /// Turns the lines of a real node's log into the events that a simulated node would emit: a
-/// new role or ISR of a replica, a truncation, the fencing of a broker, a new group coordinator,
-/// a registration, a failed log directory, and the timeout of a member or a transaction. Source:
-/// the messages of Kafka 3.6 to 4.4. See docs/internals/real-kafka.md#observing-the-nodes. Departs:
-/// A number that the line does not have is -1, and such a list is empty. A truncation is reported
-/// only after a change of role, because only that line has the old log end.
+/// new role or ISR of a replica, a truncation, the deletion of a segment whose timestamp is 0, the
+/// fencing of a broker, a new group coordinator, a registration, a failed log directory, and the
+/// timeout of a member or a transaction. Source: the messages of Kafka 3.6 to 4.4. See
+/// docs/internals/real-kafka.md#observing-the-nodes. Departs: A number that the line does not have
+/// is -1, and such a list is empty. A truncation is reported only after a change of role, because
+/// only that line has the old log end.
 class LoggedEvents {
 public:
     /// Requires: The trace outlives this object.
@@ -38,12 +39,15 @@ private:
         std::int32_t partition_epoch = -1;
         std::int64_t log_end = -1;
         std::int64_t high_watermark = -1;
+        std::int64_t log_start = -1;  // After the latest deletion by retention.
     };
 
     void on_leader(const Fields& fields);
     void on_follower(const Fields& fields);
     void on_isr(const Fields& fields);
     void on_truncation(const Fields& fields);
+    void on_log_start(const Fields& fields);
+    void on_undated_segment(const Fields& fields);
     void on_fencing(const Fields& fields);
     void on_coordinator(const Fields& fields);
     void on_member_timeout(const Fields& fields);

@@ -38,6 +38,14 @@ protected:
         trial.crash("broker-1");
         trial.start("broker-1");
     }
+    /// broker-1 follows with this log end, and then deletes the offsets 0 to 4.
+    void delete_segment(std::int64_t log_end, std::int64_t timestamp_ms = 0) {
+        using namespace model;
+        trial.tell("broker-1", BecameFollower{BrokerId(1), "", LeaderEpoch(1), PartitionEpoch(1),
+                                              BrokerId(2), Offset(log_end)});
+        trial.tell("broker-1",
+                   SegmentDeleted{1, "", 0, 5, 900, timestamp_ms, -1, RetentionReason::kTime});
+    }
     std::string why_broker_is_stuck() {
         trial.phase(model::Phase::kHealing);
         trial.wait(60_s);
@@ -81,6 +89,27 @@ TEST_F(RealNodes, a_coordinator_that_has_registered_must_agree_with_its_follower
     restart_after_power_loss();
     trial.tell("broker-1", model::BrokerRegistered{1, "second", std::nullopt, 20});
     trial.lead(1, 0);
+    EXPECT_EQ(why_replicas_differ(0), "");
+}
+
+TEST_F(RealNodes, an_unsynced_index_explains_only_the_offsets_of_its_segment) {
+    restart_after_power_loss();
+    delete_segment(6);
+    EXPECT_EQ(why_replicas_differ(4), "rolled-index-not-synced");
+    EXPECT_EQ(why_replicas_differ(5), "");
+}
+
+TEST_F(RealNodes, an_unsynced_index_needs_a_power_loss_and_the_timestamp_0) {
+    restart();
+    delete_segment(6);
+    restart_after_power_loss();
+    delete_segment(6, 1);
+    EXPECT_EQ(why_replicas_differ(0), "");
+}
+
+TEST_F(RealNodes, an_unsynced_index_does_not_explain_the_deletion_of_the_active_segment) {
+    restart_after_power_loss();
+    delete_segment(5);
     EXPECT_EQ(why_replicas_differ(0), "");
 }
 

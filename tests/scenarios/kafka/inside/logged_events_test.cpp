@@ -60,6 +60,19 @@ TEST_F(LoggedEventsTest, a_truncation_starts_at_the_log_end_of_the_new_follower)
     EXPECT_EQ(take(truncation), "truncated t-0 from @494 to @418");
 }
 
+TEST_F(LoggedEventsTest, only_the_deletion_of_a_segment_with_the_timestamp_0_is_an_event) {
+    const std::string log = "[UnifiedLog partition=t-0, dir=/a] ";
+    const auto deletion = [&](const std::string& timestamp) {
+        return take(log + "Deleting segment LogSegment(baseOffset=3, size=4793, " +
+                    "lastModifiedTime=1767225811132, largestRecordTimestamp=" + timestamp +
+                    ") due to log retention time 604800000ms breach based on the largest record " +
+                    "timestamp in the segment");
+    };
+    EXPECT_EQ(take(log + "Incremented log start offset to 28 due to segment deletion"), "");
+    EXPECT_EQ(deletion("1767225811000"), "");
+    EXPECT_EQ(deletion("0"), "deleted segment @3..27 of t-0 (time)");
+}
+
 TEST_F(LoggedEventsTest, registrations_and_failed_directories_are_events) {
     EXPECT_EQ(take("[BrokerLifecycleManager id=2] Incarnation D3OP of broker 2 in cluster c is now "
                    "STARTING."),

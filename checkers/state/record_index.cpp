@@ -266,7 +266,8 @@ void RecordIndex::enter_seen_fates(const CommittedRead& read) {
         for_each_location(send, [&](const RecordLocation& each) {
             const bool is_compacted = compaction_.partitions[each.partition];
             const bool is_found = each.final_read != kNoEvent;
-            // A record that compaction may have removed counts like one below the log start offset.
+            // The final read says as little about a record that compaction may have removed as
+            // about a record below the log start offset. kNoOffset is below every log start offset.
             const bool is_gone =
                 is_compacted && !is_found && each.offset < read.stable_end(each.partition);
             const TransactionFate fate = read.fate_of(
@@ -291,7 +292,7 @@ RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
     const auto is_aborted = [&](const OffsetRow& row) {
         return fate_of(row) == TransactionFate::kAborted;
     };
-    // Clients cannot tell whether such a record was aborted, or committed and then replaced.
+    // True for a missing record whose producer did not learn the result of its commit.
     const auto may_be_aborted = [&](const OffsetRow& row) {
         return row.seen_fate == TransactionFate::kOpen && row.fate != OffsetFate::kRead;
     };
@@ -323,8 +324,14 @@ RecordIndex::LastOfKey RecordIndex::settle_compacted(std::uint32_t partition) {
                 (is_replaced || is_expired || is_aborted(row) || row.aborted_before_loss);
             return rows.set(offset, row);
         }
-        if (is_replaced || is_aborted(row) || may_be_aborted(row) ||
-            (is_expired && !with_value.contains(key_of(row)))) {
+        const bool is_obsolete = is_replaced || (is_expired && !with_value.contains(key_of(row)));
+        if (may_be_aborted(row) && !is_obsolete && log && offset >= log->final_from) {
+            // Compaction would have kept the record if it was committed.
+            row.seen_fate = TransactionFate::kAborted;
+            update_location(row.send, partition, offset,
+                            [&](RecordLocation& at) { at.seen_fate = row.seen_fate; });
+        }
+        if (is_obsolete || is_aborted(row)) {
             row.compacted_elsewhere = offset < cleaned_end;
             row.is_expired_tombstone = is_expired;
             if (row.fate != OffsetFate::kRead) row.fate = OffsetFate::kDeleted;

@@ -128,17 +128,30 @@ TEST(ClientsAlone, take_a_marker_that_the_leader_lacks_for_a_transaction_that_ne
     EXPECT_EQ(found.without_nodes, Names{"liveness.transactions-close"}) << found.log;
 }
 
-TEST(ClientsAlone, do_not_take_a_compacted_transaction_of_unknown_result_for_aborted) {
+/// The producer crashes during a commit, one side of which is lost. Compaction later removes the
+/// records of that transaction.
+Comparison compare_unknown_commit(const std::string& side, const std::string& keys) {
     const std::vector<std::string> settings{
         R"(cluster.config={"log.cleaner.backoff.ms"=1000})",
         R"(topic=[{name="t",config={"cleanup.policy"="compact","segment.ms"=1000,)"
         R"("min.cleanable.dirty.ratio"=0.01}}])",
-        R"(producer=[{topic="t",rate=5,keys=3,transactional_id="p",records_per_transaction=2}])",
+        R"(producer=[{topic="t",rate=5,transactional_id="p",records_per_transaction=2}])",
+        "producer.0.keys=" + keys,
         R"(consumer=[{topics=["t"],config={"isolation.level"="read_committed"}}])",
         R"(phases={faults="30s"})",
-        R"(fault=[{at="1s",message={api="EndTxn",side="response",fate="hold"},for="3s"},)"
-        R"({at="3s",crash="producer-1",for="2s"}])"};
-    const Comparison found = compare(read_library_file("leader_crash", settings));
+        R"(fault=[{at="1s",message={api="EndTxn",fate="drop"},for="3s"},)"
+        R"({at="3s",crash="producer-1",for="2s"}])",
+        "fault.0.message.side=" + side};
+    return compare(read_library_file("leader_crash", settings));
+}
+
+TEST(ClientsAlone, do_not_take_a_replaced_record_of_an_unknown_commit_for_aborted) {
+    const Comparison found = compare_unknown_commit("response", "3");
+    EXPECT_TRUE(found.without_nodes.empty()) << found.log;
+}
+
+TEST(ClientsAlone, do_not_take_an_aborted_record_of_an_unknown_commit_for_lost) {
+    const Comparison found = compare_unknown_commit("request", "1000");
     EXPECT_TRUE(found.without_nodes.empty()) << found.log;
 }
 

@@ -105,18 +105,14 @@ private:
     }
 
     /// The controller's ELR is not trusted. A replica stays eligible while the ISR is too small to
-    /// commit, unless the replica has crashed (KIP-966).
+    /// commit, unless the replica has restarted after a crash (KIP-966).
     void update_eligible() {
         const bool keeps =
             seen_.setup().elr &&
             std::ssize(state_->isr) <
                 std::min<std::int64_t>(state_->min_isr, std::ssize(state_->replicas));
-        std::erase_if(eligible_, [&](std::int32_t broker) {
-            const std::string name = seen_.setup().node_name(broker);
-            const auto& died =
-                seen_.history().last<sim::ProcessDied>({.process = name, .before = state_.id});
-            return !keeps || (died && died->death != sim::Death::kReturned);
-        });
+        std::erase_if(eligible_,
+                      [&](std::int32_t id) { return !keeps || has_restarted(id, state_.id); });
         eligible_.insert(state_->isr.begin(), state_->isr.end());
         for (const std::int32_t broker : state_->elr) {
             if (sim::contains(state_->replicas, broker)) eligible_.insert(broker);

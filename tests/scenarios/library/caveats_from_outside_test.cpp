@@ -283,8 +283,13 @@ TEST(CaveatsFromOutside, explain_the_loss_of_a_last_known_leader) {
         R"(fault=[{at="1s",shut_down="broker-3",for="35s"},{at="5s",crash="broker-2",for="25s"},)"
         R"({at="18s",power_loss="broker-1",for="1s"}])"};
     const Scenario scenario = read_library_file("leader_crash", settings);
-    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
-    EXPECT_TRUE(names_caveat(verdict, "all-replicas-lose-data"));
+    Plan plan = plan_of(scenario, scenario.seed);
+    EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "all-replicas-lose-data"));
+    // This controller elects broker-1 while broker-2 is still down.
+    plan.cluster.bug = model::PlantedBug::kElrForgetsMembers;
+    const checkers::Verdict verdict = run(plan, {.sees_nodes = false}).verdict;
+    EXPECT_TRUE(verdict.find("durability.acked-survives")->has_violation());
+    EXPECT_FALSE(names_caveat(verdict, "all-replicas-lose-data"));
 }
 
 TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {

@@ -63,8 +63,8 @@ extern const Caveat kRolledIndexNotSynced{
              .summary = "A broker does not sync the time index of a segment that it rolls, if all "
                         "its records are synced already. After a power loss, that index ends with "
                         "zeros, so retention deletes the segment at once",
-             .reference = "UnifiedLog.roll; docs/findings/rolled-index-not-synced.md; we know of "
-                          "no report",
+             .reference = "UnifiedLog.roll; docs/findings/rolled-index-not-synced.md; KAFKA-10207 "
+                          "reports the effect, but not this cause",
              .versions = "4.4.0",
              .affected = {{4, 4}, {4, 4}},
              .workaround = "after a power loss, delete the index files of the broker before it "

@@ -67,6 +67,7 @@ nav:
           - findings/static-leader-misses-partitions.md
           - findings/static-member-skips-second-round.md
           - findings/tiered-replica-shows-aborted-records.md
+          - findings/truncation-not-synced.md
       - findings/hunts.md
       - findings/fidelity.md
       - findings/museum.md

@@ -61,7 +61,7 @@ class RealHuntTest(unittest.TestCase):
             done = subprocess.run([PROGRAM, "run", HUNTS / f"{name}.toml", "--on=kafka:4.4.0",
                                    f"--seed={seed}", "--out", out],
                                   capture_output=True, text=True, check=False)
-            if done.stdout.startswith(("VIOLATED", "STUCK", "DATA LOST")):
+            if done.stdout.startswith(("VIOLATED", "STUCK", "DATA LOST", "OFFSET CONFLICT")):
                 break
         return " ".join(done.stdout.split())
 
@@ -75,6 +75,10 @@ class RealHuntTest(unittest.TestCase):
         text = self.first_expected_run("rolled_index_not_synced")
         self.assertRegex(text, r"^DATA LOST: 10 of 11 .* known Kafka bug rolled-index-not-synced")
         self.assertIn("broker-1 deletes offsets 0 to 9 of orders-0, because", text)
+
+    def test_a_truncated_record_returns_after_a_power_loss(self):
+        text = self.first_expected_run("truncation_not_synced")
+        self.assertRegex(text, r"^OFFSET CONFLICT: .* still on broker-\d, which is in the ISR")
 
     def test_a_restarted_coordinator_makes_its_replica_differ(self):
         text = self.first_expected_run("restarted_coordinator_writes")

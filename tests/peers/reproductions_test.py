@@ -16,6 +16,8 @@ from pathlib import Path
 from kafka_jars import HERE, java
 
 ROOT = HERE.parents[1]
+# It is not known whether this bug can occur on a real file system.
+NOT_IN_README = "docs/findings/truncation-not-synced.md"
 SUCCESS = "RESULT: the bug occurred, and the control held"
 PARTS_OF_TICKET = ["Summary", "Affected versions", "Component", "Guarantee", "Steps", "Expected",
                    "Observed", "Cause"]
@@ -29,7 +31,7 @@ def pages_of_bugs() -> list[Path]:
     in_table = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
     text_below = section.rsplit("|\n", 1)[1].strip().split("\n\n")[0]  # Only its first paragraph.
     below = re.findall(r"\]\((docs/findings/[\w-]+\.md)\)", text_below)
-    return [ROOT / link for link in in_table + below]
+    return [ROOT / link for link in [*in_table, *below, NOT_IN_README]]
 
 
 def programs_of(page: Path) -> set[Path]:

@@ -264,14 +264,13 @@ void RecordIndex::settle_overwritten() {
 void RecordIndex::enter_seen_fates(const CommittedRead& read) {
     sends_.for_each([&](SendRef send) {
         for_each_location(send, [&](const RecordLocation& each) {
+            using enum CommittedRead::Presence;
             const bool is_compacted = compaction_.partitions[each.partition];
             const bool is_found = each.final_read != kNoEvent;
-            // The final read says as little about a record that compaction may have removed as
-            // about a record below the log start offset. kNoOffset is below every log start offset.
-            const bool is_gone =
-                is_compacted && !is_found && each.offset < read.stable_end(each.partition);
-            const TransactionFate fate = read.fate_of(
-                send, each.partition, is_gone ? kNoOffset : each.offset, is_found && !is_compacted);
+            auto presence = is_found && !is_compacted ? kKept : kUncertain;
+            if (is_compacted && !is_found && each.offset < read.stable_end(each.partition))
+                presence = kCompacted;
+            const TransactionFate fate = read.fate_of(send, each.partition, each.offset, presence);
             update_location(send, each.partition, each.offset,
                             [&](RecordLocation& at) { at.seen_fate = fate; });
             offsets_[each.partition].update(each.offset, [&](OffsetRow& row) {

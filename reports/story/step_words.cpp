@@ -71,7 +71,7 @@ constexpr StepWords kStepSentences[] = {
     {model::LogCreated::kName, "", "{who} creates a new, empty log for {of}"},
     {model::LogStartMoved::kName, "", "{who} deletes {from..to:offsets} of {of} ({reason:words})"},
     {model::SegmentDeleted::kName, "largest_timestamp_ms=0",
-     "{who} deletes {base..end:offsets} of {of}, because their segment has the timestamp 0"},
+     "{who} deletes {base..end:offsets} of {of}, whose segment has the timestamp 0"},
     {model::HighWatermarkMoved::kName, "",
      "{who} moves the high watermark of {of} from {from} to {to}"},
     {model::BecameLeader::kName, "start_offset=0",

@@ -74,7 +74,7 @@ class RealHuntTest(unittest.TestCase):
     def test_a_segment_with_an_unsynced_time_index_is_deleted_too_early(self):
         text = self.first_expected_run("rolled_index_not_synced")
         self.assertRegex(text, r"^DATA LOST: 10 of 11 .* known Kafka bug rolled-index-not-synced")
-        self.assertIn("broker-1 deletes offsets 0 to 9 of orders-0, because", text)
+        self.assertIn("broker-1 deletes offsets 0 to 9 of orders-0, whose segment", text)
 
     def test_a_truncated_record_returns_after_a_power_loss(self):
         text = self.first_expected_run("truncation_not_synced")

@@ -24,15 +24,17 @@ void add_deleted_records(Observation& seen, const std::string& partition, Range 
                          const Cause& cause) {
     seen.add({Anomaly::kReplicaInvariant}, {.partition = partition, .offsets = offsets}, cause);
     if (!seen.wants(kOfMissingTombstones)) return;
-    const state::Ledger& ledger = seen.ledger();
-    const std::uint32_t number = ledger.find_partition(partition);
-    ledger.sends().for_each([&](state::SendRef send) {
-        for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
-            if (each.partition == number && offsets.begin <= each.offset &&
-                each.offset < offsets.end)
+    const state::RecordIndex& records = seen.ledger().record_index();
+    const std::uint32_t number = seen.ledger().find_partition(partition);
+    if (number == state::kNoNumber) return;
+    for (std::int64_t offset = offsets.begin; offset < offsets.end; ++offset) {
+        const state::SendRef send = records.offsets(number).get(offset).send;
+        if (!send.known()) continue;
+        records.for_each_location(send, [&](const state::RecordLocation& each) {
+            if (each.partition == number && each.offset == offset)
                 add_missing_record(seen, send, each, cause);
-        }
-    });
+        });
+    }
     seen.add({Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
              {.partition = partition, .offsets = offsets}, cause);
 }

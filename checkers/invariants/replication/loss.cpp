@@ -48,8 +48,7 @@ std::string Loss::cause_in_words() const {
                    " from the ELR, but the previous leader did not know that min.insync.replicas "
                    "was raised";
         case Cause::kAllLost:
-            return elected +
-                   " after faults had destroyed records on all members of the ISR and the ELR";
+            return elected + " after faults had destroyed records on all electable replicas";
         case Cause::kUndetectedDivergence:
             return fmt::format("{}; {}", elected, to_string(difference->cause));
         case Cause::kUnnoticedRestart:

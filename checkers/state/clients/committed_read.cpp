@@ -30,21 +30,22 @@ CommittedRead::CommittedRead(const Sends& sends, const Transactions& transaction
 }
 
 TransactionFate CommittedRead::fate_of(SendRef send, std::uint32_t partition, std::int64_t offset,
-                                       bool is_kept) const {
+                                       Presence presence) const {
     using enum TransactionFate;
     const std::uint32_t number = sends_.at(send).transaction;
     if (number == kNoNumber) return kNone;
     const Partition& read = partitions_[partition];
     if (std::ranges::binary_search(read.delivered, offset)) return kCommitted;
-    const bool is_passed = read.begin <= offset && offset < read.end;
-    if (is_passed && is_kept) return kAborted;
+    const bool is_gone = offset < read.begin || presence == Presence::kCompacted;
+    const bool is_passed = !is_gone && offset < read.end;
+    if (is_passed && presence == Presence::kKept) return kAborted;
 
     const Transaction& transaction = transactions_.all()[number];
     if (transaction.is_reported(Transaction::End::kCommit)) return kCommitted;
     if (transaction.is_reported(Transaction::End::kAbort)) return kAborted;
     if (is_visible_[number]) return kCommitted;
     const bool is_rejected = transaction.outcome == model::TransactionOutcome::kRefused;
-    const bool is_abandoned = offset < read.begin && transaction.asked != Transaction::End::kCommit;
+    const bool is_abandoned = is_gone && transaction.asked != Transaction::End::kCommit;
     return is_passed || is_rejected || is_abandoned ? kAborted : kOpen;
 }
 

@@ -25,10 +25,16 @@ public:
 
     /// Returns the offset at which the reader stopped, or INT64_MAX if it read the whole partition.
     std::int64_t stable_end(std::uint32_t partition) const { return partitions_[partition].end; }
-    /// Returns the outcome of a record's transaction. `is_kept` is true if the record is still in
-    /// the log and compaction cannot remove it.
+
+    /// What the final read with read_uncommitted shows about a record.
+    enum class Presence : std::uint8_t {
+        kKept,       // The record is in the log, and compaction cannot remove it.
+        kCompacted,  // The record is missing where compaction may have removed it.
+        kUncertain,
+    };
+    /// Returns the outcome of a record's transaction.
     TransactionFate fate_of(SendRef send, std::uint32_t partition, std::int64_t offset,
-                            bool is_kept) const;
+                            Presence presence) const;
 
 private:
     struct Partition {

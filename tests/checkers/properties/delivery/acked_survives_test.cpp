@@ -299,7 +299,7 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
     EXPECT_EQ(respond(trial), "violated all-replicas-lose-data");
     EXPECT_EQ(trial.about(Property::kAckedSurvives).reason,
               "broker-1 became the leader of orders-0 in epoch 1 after faults had destroyed "
-              "records on all members of the ISR and the ELR: broker-1 lost power");
+              "records on all electable replicas: broker-1 lost power");
 }
 
 TEST_F(AckedSurvivesTest, a_loss_dates_from_the_election_after_which_no_leader_had_the_record) {

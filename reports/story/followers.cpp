@@ -176,24 +176,27 @@ private:
 
     void add_end_of_reassignment(const Fault& fault) {
         const std::string arguments = events_.text(fault.began, &model::FaultBegan::arguments);
-        const std::string partition = arguments.substr(0, arguments.find('\t'));
-        bool is_moving = false;
+        const std::string names = arguments.substr(0, arguments.find('\t'));
+        const std::string padded = " " + names + " ";
+        std::set<std::string> moving;
         for (const std::size_t each : events_.of({model::PartitionChanged::kName})) {
-            if (each < fault.began ||
-                partition != fmt::format("{}-{}",
-                                         events_.text(each, &model::PartitionChanged::topic),
-                                         events_.number(each, &model::PartitionChanged::partition)))
-                continue;
+            const std::string partition =
+                fmt::format("{}-{}", events_.text(each, &model::PartitionChanged::topic),
+                            events_.number(each, &model::PartitionChanged::partition));
+            if (each < fault.began || !padded.contains(" " + partition + " ")) continue;
             const auto has = [&](const char* field) {
                 const auto brokers = log_.numbers(each, field);
                 return brokers && !brokers->empty();
             };
-            const bool was_moving = std::exchange(is_moving, has("adding") || has("removing"));
-            if (!was_moving || is_moving) continue;
-            add(Kind::kOperation, each,
-                fmt::format("The reassignment of {} ends after {}.", partition,
-                            short_duration(log_[each].at - log_[fault.began].at)));
-            break;
+            if (has("adding") || has("removing")) {
+                moving.insert(partition);
+            } else if (moving.erase(partition) > 0 && moving.empty()) {
+                const std::int64_t count = std::ranges::count(padded, ' ') - 1;
+                return add(Kind::kOperation, each,
+                           fmt::format("The reassignment of {} ends after {}.",
+                                       count == 1 ? names : count_of(count, "partition"),
+                                       short_duration(log_[each].at - log_[fault.began].at)));
+            }
         }
     }
 

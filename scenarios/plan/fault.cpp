@@ -41,6 +41,11 @@ struct ReferenceCollector {
     void operator()(fault::Key<member, Type>) {
         if constexpr (!std::is_base_of_v<fault::as::Plain, Type>) add(list(Type()), action.*member);
     }
+    template <auto member, class Row>
+    void operator()(fault::Key<member, fault::as::Tables<Row>>) {
+        if (!(action.*member).empty()) found = {};  // The tables replace the earlier keys.
+        for (Row& row : action.*member) Row::keys(ReferenceCollector<Row>{row, found});
+    }
     template <class T>
     static void add(std::vector<T*>& to, T& value) {
         to.push_back(&value);

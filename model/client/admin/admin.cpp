@@ -282,27 +282,39 @@ AdminResult<void> Admin::elect_leader(sim::Fiber& fiber, const TopicPartition& p
 
 AdminResult<void> Admin::reassign(sim::Fiber& fiber, const TopicPartition& partition,
                                   std::optional<std::vector<BrokerId>> replicas) {
+    return alter_reassignments(fiber, {{partition, std::move(replicas)}}, ErrorCode::kNone);
+}
+
+AdminResult<void> Admin::reassign_anew(sim::Fiber& fiber, const Reassignments& moves) {
+    Reassignments cancellations = moves;
+    for (auto& [partition, replicas] : cancellations) replicas.reset();
+    TRY(alter_reassignments(fiber, cancellations, ErrorCode::kNoReassignmentInProgress));
+    return alter_reassignments(fiber, moves, ErrorCode::kNone);
+}
+
+AdminResult<void> Admin::alter_reassignments(sim::Fiber& fiber, const Reassignments& moves,
+                                             ErrorCode ignored) {
     wire::AlterPartitionReassignmentsRequest request{.timeout_ms = timeout_ms()};
-    request.topics.push_back({.name = partition.topic});
-    auto& asked = request.topics.front().partitions.emplace_back();
-    asked.partition_index = partition.partition;
-    if (replicas) asked.replicas = on_the_wire(*replicas);
+    for (const auto& [partition, replicas] : moves) {
+        if (request.topics.empty() || request.topics.back().name != partition.topic)
+            request.topics.push_back({.name = partition.topic});
+        auto& asked = request.topics.back().partitions.emplace_back();
+        asked.partition_index = partition.partition;
+        if (replicas) asked.replicas = on_the_wire(*replicas);
+    }
     return retry(fiber, [&]() -> AdminResult<void> {
         const auto response =
             TRY(ask_controller(fiber, request, versions::kAlterPartitionReassignments));
         TRY(admin_verdict(response.error_code, response.error_message));
         if (response.responses.empty()) return empty_metadata_error();
-        return first_verdict(response.responses.front().partitions);
+        for (const auto& topic : response.responses) {
+            for (const auto& each : topic.partitions) {
+                if (each.error_code != ignored)
+                    TRY(admin_verdict(each.error_code, each.error_message));
+            }
+        }
+        return {};
     });
-}
-
-AdminResult<void> Admin::reassign_anew(sim::Fiber& fiber, const TopicPartition& partition,
-                                       std::vector<BrokerId> replicas) {
-    auto cancelled = reassign(fiber, partition, std::nullopt);
-    if (!cancelled && cancelled.error().code != ErrorCode::kNoReassignmentInProgress) {
-        return cancelled;
-    }
-    return reassign(fiber, partition, std::move(replicas));
 }
 
 AdminResult<void> Admin::unregister_broker(sim::Fiber& fiber, BrokerId broker) {

@@ -191,11 +191,12 @@ public:
     /// begun.
     AdminResult<void> reassign(sim::Fiber& fiber, const TopicPartition& partition,
                                std::optional<std::vector<BrokerId>> replicas);
-    /// Reassigns a partition to these brokers, after cancelling a current reassignment. In Kafka
-    /// 4.4.0, a reassignment that replaces another one may never end (conformance:
-    /// admin/reassignment_changed_on_its_way).
-    AdminResult<void> reassign_anew(sim::Fiber& fiber, const TopicPartition& partition,
-                                    std::vector<BrokerId> replicas);
+    /// The new replicas of each partition. A partition without them has its reassignment cancelled.
+    using Reassignments = std::map<TopicPartition, std::optional<std::vector<BrokerId>>>;
+    /// Starts the reassignments with one request, after cancelling the current ones of these
+    /// partitions. In Kafka 4.4.0, a reassignment that replaces another one may never end
+    /// (conformance: admin/reassignment_changed_on_its_way).
+    AdminResult<void> reassign_anew(sim::Fiber& fiber, const Reassignments& moves);
 
     /// Fails: UNSUPPORTED_VERSION with ZooKeeper.
     AdminResult<void> unregister_broker(sim::Fiber& fiber, BrokerId broker);
@@ -243,6 +244,9 @@ public:
                                   std::string_view key, std::optional<std::int64_t> value);
 
 private:
+    /// Returns the first error of a partition that is not `ignored`.
+    AdminResult<void> alter_reassignments(sim::Fiber& fiber, const Reassignments& moves,
+                                          wire::ErrorCode ignored);
     template <class Attempt>
     auto retry(sim::Fiber& fiber, Attempt attempt);
     template <class Request>

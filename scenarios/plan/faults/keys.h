@@ -122,6 +122,9 @@ template <class Enum, const auto& words>
 struct Word : Plain {};
 template <class Config>
 struct Settings : Plain {};
+/// At least one table. The struct `Row` declares its keys as an action does.
+template <class Row>
+struct Tables {};
 
 }  // namespace as
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -14,24 +15,16 @@
 
 namespace assize::scenarios::fault {
 
-struct Reassign {
-    static constexpr FaultKind kKind{
-        .name = "reassign",
-        .meaning = "the operator moves a partition to other brokers",
-        .example = R"(reassign = { partition = "orders-0", replicas = [2, 3, 4] })",
-        .area = FaultArea::kOperator,
-        .lasting = Lasting::kAtOnce,
-        .noun = "a reassignment",
-        .recovery = Recovery::kReconnect | Recovery::kNewLeader,
-        .silences = Silences::kNo,
-        .on_kafka = on_kafka::kSupported};
+/// The new replicas of one partition.
+struct Move {
+    static constexpr std::string_view kPartition = "a partition such as orders-0";
+    static constexpr std::string_view kReplicas =
+        "the ids of the new brokers, the preferred leader first";
     std::string partition;
     std::vector<std::int32_t> replicas;
     static void keys(auto add) {
-        add(Key<&Reassign::partition, as::PartitionName>{
-            "partition", "a partition such as orders-0", kRequired});
-        add(Key<&Reassign::replicas, as::Brokers>{
-            "replicas", "the ids of the new brokers, the preferred leader first", kRequired});
+        add(Key<&Move::partition, as::PartitionName>{"partition", kPartition, kRequired});
+        add(Key<&Move::replicas, as::Brokers>{"replicas", kReplicas, kRequired});
     }
     KeyErrors errors() const {
         for (const std::int32_t id : replicas) {
@@ -39,6 +32,45 @@ struct Reassign {
             return {{"replicas", "a broker is listed twice"}};
         }
         return {};
+    }
+    bool operator==(const Move&) const = default;
+};
+
+struct Reassign {
+    static constexpr FaultKind kKind{
+        .name = "reassign",
+        .meaning = "the operator moves partitions to other brokers",
+        .example = R"(reassign = { partition = "orders-0", replicas = [2, 3, 4] })",
+        .area = FaultArea::kOperator,
+        .lasting = Lasting::kAtOnce,
+        .noun = "a reassignment",
+        .recovery = Recovery::kReconnect | Recovery::kNewLeader,
+        .silences = Silences::kNo,
+        .on_kafka = on_kafka::kSupported};
+    std::string partition = {};  // This and `replicas` are the short form of a single move.
+    std::vector<std::int32_t> replicas = {};
+    std::vector<Move> moves = {};
+    bool wait = false;
+    static void keys(auto add) {
+        add(Key<&Reassign::partition, as::PartitionName>{"partition", Move::kPartition});
+        add(Key<&Reassign::replicas, as::Brokers>{"replicas", Move::kReplicas});
+        add(Key<&Reassign::moves, as::Tables<Move>>{
+            "moves", "instead of these two keys, several pairs of them, which start together"});
+        add(Key<&Reassign::wait, as::Flag>{
+            "wait", "the fault ends only when all moves are done; default: false"});
+    }
+    std::vector<Move> all_moves() const {
+        return moves.empty() ? std::vector<Move>{{partition, replicas}} : moves;
+    }
+    KeyErrors errors() const {
+        if (partition.empty() != replicas.empty() || partition.empty() == moves.empty())
+            return {{"", "expected either 'partition' with 'replicas', or 'moves'"}};
+        std::set<std::string> seen;
+        for (const Move& each : moves) {
+            if (!seen.insert(each.partition).second)
+                return {{"moves", each.partition + " is listed twice"}};
+        }
+        return Move{partition, replicas}.errors();
     }
     bool operator==(const Reassign&) const = default;
 };

@@ -64,12 +64,16 @@ struct KeyCodecs {
     static SettingsCodec<Config> of(fault::as::Settings<Config>) {
         return {};
     }
+    template <class Row>
+    static ListCodec<StructCodec<Row>, 1> of(fault::as::Tables<Row>) {
+        return {};
+    }
 };
 
 }  // namespace
 
 template <class A>
-    requires std::is_same_v<decltype(A::kKind), const FaultKind>
+    requires std::is_same_v<decltype(A::kKind), const FaultKind> || std::is_same_v<A, fault::Move>
 Fields<A> fields_of(TableOf<A>) {
     Fields<A> made;
     A::keys([&]<auto member, class Type>(fault::Key<member, Type> key) {
@@ -182,6 +186,8 @@ namespace {
 
 template <class A>
 struct ActionCodec : ShortCodec<A> {};
+template <>
+struct ActionCodec<fault::Reassign> : StructCodec<fault::Reassign> {};
 template <>
 struct ActionCodec<fault::Disk> : StructCodec<DiskTable> {
     static std::optional<fault::Disk> read(ParseContext& context, const Value& value) {

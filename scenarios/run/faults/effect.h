@@ -81,6 +81,11 @@ struct Effect {
     /// Sends the admin request that undoes the fault. If this function is not set, the fault ends
     /// as soon as `ask` has received its response.
     std::function<Response(sim::Fiber&, model::client::Admin&)> ask_back = {};
+    /// If this function is set, the fault does not end with the response to `ask`, but when the
+    /// function returns true.
+    std::function<bool()> is_done = {};
+    /// Sentences about the result of an admin request that has succeeded.
+    std::vector<std::string> remarks = {};
     /// The groups of hosts that the fault separates, for example in a network partition. The list
     /// is empty if the fault does not separate hosts.
     std::vector<Names> sides = {};
@@ -91,7 +96,7 @@ struct Effect {
     /// For an action with several steps, says which steps are missing. The text is empty if none
     /// is.
     std::function<std::string()> left_undone = {};
-    /// For a rolling restart that has ended before its last step, returns the nodes for which it
+    /// For an operation that has ended before its last step, returns the nodes for which it
     /// was waiting, each with a clause such as "t-1 has a replica on broker-3 that is not in sync".
     std::function<std::map<std::string, std::string>()> held_up_by = {};
     Names keys = {};  // The Kafka settings that the fault changes.
@@ -133,6 +138,8 @@ EffectResult effect_in_family(const fault::DeploymentFault& action, const FaultT
 EffectResult effect_in_family(const fault::KafkaFault& action, const FaultTools& tools);
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools);
+
+EffectResult effect_of_reassignment(const fault::Reassign& plan, const FaultTools& tools);
 
 /// Returns the effect of a migration, which is a series of rolling restarts.
 Effect effect_of_migration(const fault::Migrate& plan, const FaultTools& tools);

@@ -62,20 +62,8 @@ auto altering(Operator& by, ConfigTarget resource, std::string name, Wishes wish
     };
 }
 
-constexpr FaultWords kReassignWords{"move $1 to {$2}", "operator",
-                                    "the operator reassigns $1 to the brokers $2"};
-
 EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tools) {
-    const auto partition = TRY(partition_named(reassign.partition));
-    std::vector<model::BrokerId> replicas;
-    for (const std::int32_t id : reassign.replicas) replicas.push_back(model::BrokerId(id));
-    return Effect{
-        .what = described(kReassignWords, reassign.partition,
-                          fmt::to_string(fmt::join(reassign.replicas, " "))),
-        .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
-            const auto alone = by.moves().lock(fiber);
-            return response_of(admin.reassign_anew(fiber, partition, replicas));
-        }};
+    return effect_of_reassignment(reassign, tools);
 }
 
 constexpr FaultWords kUncleanElectionWords{"elect any leader of $1", "operator",

@@ -99,6 +99,9 @@ file(GLOB command_line CONFIGURE_DEPENDS cli/*.cpp)
 assize_unit(assize_tools sessions NOT_FOR_RUN serve search/confirm launch/run_on_kafka.cpp)
 assize_unit(assize_tools run console launch cli/commands/run ${command_line})
 assize_unit(assize_tools build_info "${build_info_source}") # It changes when tests are added.
+# These sources visit each partition of a cluster, which can have hundreds of thousands.
+assize_unit(assize_tools partitions HOT NOT_FOR_RUN audit/operation audit/read/log_dirs.cpp
+            audit/read/topic_descriptions.cpp audit/report/operation_json.cpp)
 assize_unit(assize_tools tools NOT_FOR_RUN audit search cli/check cli/info cli/inspect cli/commands)
 
 # The packages contain the component `runtime` (cmake/package).

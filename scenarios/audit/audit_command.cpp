@@ -12,9 +12,11 @@
 #include "reports/json/json_text.h"
 #include "reports/words/quoting.h"
 #include "scenarios/audit/live/read_cluster.h"
+#include "scenarios/audit/operation_command.h"
 #include "scenarios/audit/read/read_files.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/report/operation_report.h"
 #include "scenarios/audit/search/run_audit.h"
 #include "scenarios/console/build_info.h"
 #include "scenarios/console/interrupt.h"
@@ -34,17 +36,24 @@ namespace assize::scenarios {
 namespace {
 
 sim::Result<audit::Deployment, std::vector<FileError>> read_sources(const AuditSettings& settings) {
-    if (settings.bootstrap_server.empty())
-        return audit::read_files(settings.paths, {.stated_brokers = settings.brokers});
+    audit::ReportedState racks = *audit::parse_racks(settings.racks);
+    if (settings.bootstrap_server.empty()) {
+        return audit::read_files(settings.paths,
+                                 {.stated_brokers = settings.brokers, .state = std::move(racks)});
+    }
     std::optional<std::string> config;
     if (!settings.command_config.empty()) config = settings.command_config;
-    auto live = audit::read_cluster(settings.bootstrap_server, config);
+    survive_closed_output();  // A broker may close a connection while a request is sent.
+    auto live = audit::read_cluster(
+        settings.bootstrap_server, config, std::move(racks),
+        settings.operation.has_steps() ? audit::LiveDetails::kRead : audit::LiveDetails::kSkipped);
     if (!live) return sim::Failure(std::vector{live.error()});
     live->stated_brokers = settings.brokers;
     return audit::read_files(settings.paths, std::move(*live));
 }
 
 sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settings) {
+    TRY(audit::check_operation_options(settings));
     if (settings.paths.empty() && settings.bootstrap_server.empty()) {
         return sim::Failure("audit needs files, such as server.properties, or --bootstrap-server");
     }
@@ -89,6 +98,11 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     add(" --bootstrap-server ", settings.bootstrap_server);
     add(" --command-config ", settings.command_config);
     if (settings.brokers) add(" --brokers ", std::to_string(*settings.brokers));
+    add(" --racks ", settings.racks);
+    add(" --reassign ", settings.operation.reassign);
+    add(" --throttle ", settings.operation.throttle);
+    add(" --remove ", settings.operation.remove);
+    for (const std::string& each : settings.operation.restarts) add(" --restart ", each);
     add(" --fail-on ", settings.fail_on);
     options.command += policy_options(settings.caveats, false);
     if (settings.out.empty()) {
@@ -98,7 +112,7 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     return options;
 }
 
-/// Writes audit.json, audit.html and the JUnit file.
+/// Writes audit.json, audit.html, the picture of an operation and the JUnit file.
 sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
                                            const std::filesystem::path& folder,
                                            const std::string& junit) {
@@ -108,6 +122,11 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
             if (const auto picture = os::read_whole_file(cell.timeline))
                 files.pictures[cell.timeline] = *picture;
         }
+    }
+    if (result.has_steps()) {
+        const std::string& picture = files.pictures[audit::kOperationPicture] =
+            audit::wording::operation_svg(result);
+        TRY(write_output(folder / audit::kOperationPicture, OutputKind::kTimeline, picture));
     }
     const std::string git(build_info().git_revision);
     TRY(write_output(folder / "audit.json", OutputKind::kResult, audit_json(result, git)));
@@ -121,7 +140,7 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
                           audit::AuditOptions options, const std::string& junit,
                           const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
-    const audit::AuditResult before = result_before_runs(deployment, cluster);
+    const audit::AuditResult before = result_before_runs(deployment, cluster, options.policy);
     // Write the result files before the runs start. The files then exist even if the audit is
     // killed, and an invalid path is reported before the long simulation.
     auto written = write_audit(before, options.folder, junit);
@@ -129,6 +148,8 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
         return print_error(ExitCode::kCannotWrite, written.error());
 
     const std::string page = options.folder / "audit.html";
+    if (before.has_steps() && !before.rows.empty() && !common.quiet && !common.json)
+        print_exact_answer(before, page);
     std::optional<ProgressLine> progress(std::in_place, common, "auditing");
     options.interrupted = InterruptGuard::is_interrupt_requested;
     options.on_progress = [&](const std::string& step, std::size_t runs) {
@@ -142,12 +163,17 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
         fmt::print(stderr, "{}.\nThe first results are in {}. More runs and the fixes follow.\n\n",
                    audit::wording::conclusion_of(so_far).sentence, page);
     };
-    const auto result = run_audit(deployment, cluster, options);
+    auto result = run_audit(deployment, cluster, options);
+    if (result && result->has_steps())
+        written = add_correction(*result, deployment, cluster, options);
     progress.reset();
     if (!result) return print_error(ExitCode::kCannotWrite, result.error());
+    if (!written && result->has_steps()) result->file_error = written.error();
 
     written = write_audit(*result, options.folder, junit);
     reports::Document document = audit_document(*result);
+    if (written && result->has_steps())
+        document.code("Picture", options.folder / audit::kOperationPicture);
     if (written) document.code("Report", page);
     print_document(document, common);
     if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
@@ -179,6 +205,7 @@ void remove_earlier_audit(const std::filesystem::path& folder, const std::string
     remove_output(junit, OutputKind::kJunit);
     remove_output(folder / "audit.json", OutputKind::kResult);
     remove_output(folder / "audit.html", OutputKind::kPage);
+    remove_output(folder / audit::kOperationPicture, OutputKind::kTimeline);
 }
 
 }  // namespace
@@ -193,10 +220,10 @@ ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& c
         lock = os::lock_folder(options->folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
-    const auto deployment = read_sources(settings);
+    auto deployment = read_sources(settings);
     if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
     for (const std::string& each : deployment->side_files) protect_input(each);
-    const auto cluster = small_cluster_of(*deployment);
+    const auto cluster = cluster_to_audit(*deployment, settings);
     if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
     if (!settings.emit_scenario.empty()) {
         const auto written =

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/audit/operation/operation.h"
 #include "scenarios/search/hunt/hunt_settings.h"
 
 namespace assize::scenarios {
@@ -15,6 +16,8 @@ struct AuditSettings : HuntSettings {
     std::optional<std::int32_t> brokers;
     std::string fail_on;
     std::string emit_scenario;
+    std::string racks;
+    audit::OperationOptions operation;
 };
 
 /// Reads the configuration, audits it, and writes and prints the reports.

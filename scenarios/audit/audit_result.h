@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,6 +15,7 @@
 #include "checkers/core/effect_names.h"
 #include "checkers/core/impact.h"
 #include "scenarios/audit/deployment.h"
+#include "scenarios/audit/operation/better_plan.h"
 #include "scenarios/run/exit_code.h"
 #include "sim/sentence.h"
 #include "sim/time.h"
@@ -81,9 +83,10 @@ enum class Concern : std::uint8_t {
     kAssumption,     // The impact depends on assumed racks, or on an assumed error handler.
     /// The fault hit all replicas of a cluster that has SmallCluster::has_safe_settings.
     kBeyondReplication,
-    kRedelivery,    // A group processed records again, as at-least-once delivery allows.
-    kErrorHandler,  // Spring's default error handler logged a poison record and skipped it.
-    kAllowed,       // --allow accepts an impact that would be kRisk, kAssumedClient or kAssumption.
+    kRedelivery,        // A group processed records again, as at-least-once delivery allows.
+    kErrorHandler,      // Spring's default error handler logged a poison record and skipped it.
+    kWithoutOperation,  // The fault has the impact at least as often without the operation.
+    kAllowed,  // --allow accepts an impact that would be kRisk, kAssumedClient or kAssumption.
 };
 
 /// A cell of the audit's table. It describes one kind of impact caused by one kind of fault.
@@ -142,6 +145,12 @@ struct Row {
     /// True if the fault can stop the only replica of a topic. The topic is then unavailable for as
     /// long as the fault lasts, so the row is not survived even if its simulated fault is short.
     bool stops_only_replica = false;
+    struct StepCase {
+        std::size_t group;  // An index in Steps::groups.
+        std::size_t fault;
+        std::size_t runs;  // The number of runs that tries each leader with each victim.
+    };
+    std::optional<StepCase> step = std::nullopt;  // Set if the fault occurs during an operation.
 };
 
 /// Returns a sort key that is smaller for a more urgent cell. Risks come first, and among them the
@@ -176,10 +185,29 @@ struct AuditPolicy {
     checkers::CaveatPolicy named = {};  // The arguments of --allow and --deny.
 
     bool allows(Impact impact) const;
+    bool allows(Risk::Kind risk) const;
     bool fails(const Row& row, Impact impact) const;
     /// Returns true if the row has unchecked records, which may hide an impact that is not allowed.
     bool doubts(const Row& row) const;
     bool allows_unchecked() const { return named.allowed.contains(checkers::kNothingToCheck); }
+};
+
+/// The present state of a cluster, and the exact answer for an operation, which may be empty.
+struct AuditedOperation {
+    ClusterState before;
+    Operation operation;
+    Steps answer = steps_of(operation, before);
+    RestartOrder order = restart_order_of(operation, answer.after);
+
+    bool has_steps() const { return answer.steps.size() > 1; }
+};
+
+/// A better reassignment, and the result line of its own audit.
+struct Correction {
+    std::string path;
+    std::int64_t changed;  // See CorrectedMoves.
+    std::string label;
+    std::string sentence;
 };
 
 struct AuditResult {
@@ -200,6 +228,12 @@ struct AuditResult {
     bool is_completed = false;  // False while the audit runs, and after it was interrupted.
     AuditPolicy policy = {};
     std::optional<BrokenRun> broken_run = std::nullopt;
+    /// Null if no input has the state of the partitions.
+    std::shared_ptr<const AuditedOperation> operation = nullptr;
+    std::optional<Correction> correction = std::nullopt;
+
+    /// Returns true if the audit is about an operation, and not about the configuration.
+    bool has_steps() const { return operation && operation->has_steps(); }
 };
 
 }  // namespace assize::scenarios::audit

@@ -12,6 +12,7 @@
 
 #include "model/config/key_definitions.h"
 #include "model/config/values.h"
+#include "scenarios/audit/reported_state.h"
 #include "scenarios/plan/plan.h"
 
 namespace assize::scenarios::audit {
@@ -30,6 +31,9 @@ enum class Format : std::uint8_t {
     kLiveCluster,
     kKubernetes,
     kTerraform,  // Amazon MSK in the output of `terraform show -json`.
+    kLogDirs,    // The output of `kafka-log-dirs --describe`.
+    kBrokerList,
+    kQuorum,  // The output of `kafka-metadata-quorum describe`.
 };
 
 /// An input of the audit: a file, or the bootstrap servers of a live cluster.
@@ -49,7 +53,9 @@ struct Note {
     int line = 0;           // Lines count from 1. The value 0 means the whole file.
     /// True if the inputs may not describe one cluster. The audit then cannot pass.
     bool doubts_cluster = false;
-    bool guesses_brokers = false;  // True if the note states an inferred number of brokers.
+    /// The part of the cluster's state that the note makes up, so that the table can be simulated.
+    enum class Guess : std::uint8_t { kNone, kBrokers, kRacks, kHealth };
+    Guess guess = Guess::kNone;
 };
 
 struct KafkaVersion {
@@ -79,6 +85,8 @@ struct Node {
     bool has_volume = true;  // If false, `erased_by` says when the node loses its files.
     model::config::Settings config = {};  // Only the keys that the user has set.
     ErasedBy erased_by = ErasedBy::kNewContainer;
+    /// The id in the node's settings. It differs from `id` if the node stands for another one.
+    std::optional<std::int32_t> given_id = std::nullopt;
 
     bool is_broker() const { return roles != model::config::ProcessRoles::kController; }
     bool is_controller() const { return roles != model::config::ProcessRoles::kBroker; }
@@ -244,6 +252,7 @@ struct Deployment {
     /// Each request names the file or the option that gives the value. While a request is open, the
     /// audit cannot pass.
     std::set<std::string> questions = {};
+    ReportedState state = {};
 
     /// Returns the release that determines which features are enabled. This is the older of
     /// `version` and `metadata_version`.
@@ -264,6 +273,14 @@ struct Deployment {
         for (const Topic& topic : topics) {
             for (const auto& replicas : topic.assignment)
                 ids.insert(replicas.begin(), replicas.end());
+        }
+        return ids;
+    }
+    /// Returns brokers_with_replicas() and the brokers of `state`.
+    std::set<std::int32_t> named_brokers() const {
+        std::set<std::int32_t> ids = brokers_with_replicas();
+        for (const auto& [id, broker] : state.brokers) {
+            if (broker.is_running || !state.voters.contains(id)) ids.insert(id);
         }
         return ids;
     }

@@ -60,8 +60,9 @@ void add_strict(Command& command, bool& strict) {
                  "effects on records that the scenario allows or expects");
 }
 
-void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
-    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, auto* check,
+void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy,
+                       const std::vector<std::string>& also_allowed) {
+    const auto add = [&](const char* name, checkers::CaveatPolicy::Ids& ids, auto check,
                          const char* meaning) {
         const auto insert = [&ids](const std::vector<std::string>& given) {
             ids.insert(given.begin(), given.end());
@@ -72,7 +73,10 @@ void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
             ->allow_extra_args(false)
             ->check([check](const std::string& id) { return check(id).value_or(""); });
     };
-    add("--allow", policy.allowed, check_allowed_name,
+    const auto check_allowed = [also_allowed](const std::string& name) {
+        return sim::contains(also_allowed, name) ? std::nullopt : check_allowed_name(name);
+    };
+    add("--allow", policy.allowed, check_allowed,
         "Accept an effect (lost, skipped, torn, wrong or stuck) where Kafka allows it, the "
         "violations that have a known cause (an id of assize list caveats, or known-causes for "
         "all), or a run that has nothing "

@@ -32,8 +32,9 @@ void add_plan_options(Command& command, PlanOptions& options);
 void add_allow_commands(Command& command);
 /// Adds --strict.
 void add_strict(Command& command, bool& strict);
-/// Adds --allow and --deny.
-void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy);
+/// Adds --allow and --deny. --allow also accepts the names in `also_allowed`.
+void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy,
+                       const std::vector<std::string>& also_allowed = {});
 /// Adds --all-probes.
 void add_all_probes(Command& command, bool& all_probes);
 

@@ -8,6 +8,7 @@ in the same way. Times are CPU seconds unless a real client takes part.
 import argparse
 import json
 import os
+import random
 import statistics
 import subprocess
 import sys
@@ -81,7 +82,7 @@ def run(program, seconds, rate, partitions=3, brokers=3, more="", group='group =
 class Benchmark:
     """A method for each part. It returns its figures, or None if it lacks an option."""
 
-    PARTS = "kafka records retention hour partitions idle hunt check throughput".split()
+    PARTS = "kafka records retention hour partitions idle hunt check throughput operation".split()
 
     def __init__(self, options):
         self.options = options
@@ -165,6 +166,49 @@ class Benchmark:
                             f"--set=producer.0.rate={self.scaled(rate)}")
             figures |= {f"{name}_cpu_s": cost.cpu_s, f"{name}_rss_mib": cost.rss_mib}
         return figures
+
+    def operation(self):
+        """Audits the replacement of two brokers, which a rolling restart follows."""
+        exact = measured(self.program, "audit", "--allow=one-more-fault",
+                         *operation_on(100, self.scaled(200_000)))
+        began = time.monotonic()
+        whole = measured(self.program, "audit", "-j2", *operation_on(12, self.scaled(3_000)))
+        return {"exact_cpu_s": exact.cpu_s, "exact_rss_mib": exact.rss_mib,
+                "simulated_wall_s": time.monotonic() - began, "simulated_cpu_s": whole.cpu_s}
+
+
+def operation_on(brokers: int, partitions: int) -> list[str]:
+    """Writes the outputs of Kafka's tools, and returns the arguments of the audit."""
+    chance = random.Random(1)
+    racks = [list(range(first, brokers + 1, 3)) for first in (1, 2, 3)]
+    new = {1: 3 * brokers + 1, 2: 3 * brokers + 2}
+    sizes = {each: [] for each in [*range(1, brokers + 1), *new.values()]}
+    lines, moves = [], []
+    for number in range(partitions):
+        topic = f"company.events.topic-{number // 10}"
+        if number % 10 == 0:
+            lines.append(f"Topic: {topic}\tPartitionCount: {min(10, partitions - number)}\t"
+                         "ReplicationFactor: 3\tConfigs: min.insync.replicas=2,retention.ms="
+                         f"{chance.randint(1, 99) * 3_600_000}")
+        replicas = [chance.choice(rack) for rack in chance.sample(racks, 3)]
+        ids = ",".join(map(str, replicas))
+        lines.append(f"\tTopic: {topic}\tPartition: {number % 10}\tLeader: {replicas[0]}\t"
+                     f"Replicas: {ids}\tIsr: {ids}\tElr: \tLastKnownElr: ")
+        for each in replicas:
+            sizes[each].append({"partition": f"{topic}-{number % 10}", "offsetLag": 0,
+                                "size": chance.randrange(10**10), "isFuture": False})
+        if new.keys() & replicas:
+            moves.append({"topic": topic, "partition": number % 10,
+                          "replicas": [new.get(each, each) for each in replicas]})
+    Path("topics.txt").write_text("\n".join(lines))
+    Path("sizes.txt").write_text(json.dumps({"brokers": [
+        {"broker": each, "logDirs": [{"partitions": own}]} for each, own in sizes.items()]},
+        separators=(",", ":")))
+    Path("move.json").write_text(json.dumps({"version": 1, "partitions": moves}))
+    Path("server.properties").write_text("process.roles=broker\ncontroller.quorum.voters=999@a:1")
+    return ["topics.txt", "sizes.txt", "server.properties", "--reassign=move.json", "--quiet",
+            "--throttle=50MB/s", "--remove=1,2", "--restart=all",
+            "--racks=" + ",".join(f"{each}:{each % 3}" for each in sizes)]
 
 
 def costs_of(sizes, runs) -> list:

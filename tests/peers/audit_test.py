@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`assize audit` gives the same table for a real Kafka and for `assize serve`, and logs in to it.
+"""`assize audit` reads a real Kafka, logs in to it, and predicts what a restart does to it.
 
     audit_test.py PROGRAM
 
@@ -17,6 +17,8 @@ import one_cluster
 from one_cluster import audit, table_of
 from secure_session import PASSWORD, run
 from serving import ServeTest, assize
+
+TOPICS = "org.apache.kafka.tools.TopicCommand"
 
 
 def java(*arguments) -> list:
@@ -45,6 +47,7 @@ class RealKafka(ServeTest):
         node = self.enterContext(
             subprocess.Popen(java("kafka.Kafka", properties), stdout=log, stderr=log))
         self.addCleanup(node.kill)
+        return node
 
     def test_it_has_the_table_of_the_served_cluster_and_of_its_own_files(self):
         ports = free_ports(6)
@@ -52,8 +55,7 @@ class RealKafka(ServeTest):
         for properties in files:
             self.start(properties)
         # A node listens for clients only when it is ready, and each command waits for its node.
-        topics = [("org.apache.kafka.tools.TopicCommand", "--bootstrap-server", f"127.0.0.1:{port}")
-                  for port in ports[:3]]
+        topics = [(TOPICS, "--bootstrap-server", f"127.0.0.1:{port}") for port in ports[:3]]
         for command in topics:
             self.tool(*command, "--list")
         for name, (replicas, config) in one_cluster.TOPICS.items():
@@ -72,6 +74,71 @@ class RealKafka(ServeTest):
         served = audit(self.folder / "served", "--bootstrap-server", f"127.0.0.1:{port}", runs=3)
         self.assertEqual(table_of(served), table_of(real))
         self.assertEqual(served["assumed"], real["assumed"])
+
+    def rejects_writes(self, servers: str, partition: str) -> bool:
+        topic, _, number = partition.rpartition("-")
+        done = subprocess.run(["kcat", "-P", "-b", servers, "-t", topic, "-p", number, "-Xacks=all",
+                               "-Xmessage.timeout.ms=3000"], input="record\n", capture_output=True,
+                              text=True, check=False)
+        return done.returncode != 0
+
+    def test_a_restart_stops_the_writes_that_it_predicts_from_requests_and_from_the_tools(self):
+        ports = free_ports(5)
+        nodes = {}
+        for node, port in enumerate(ports):
+            role, listener = ("broker", "PLAINTEXT") if node else ("controller", "CONTROLLER")
+            path = self.folder / f"node-{node}.properties"
+            path.write_text(
+                f"process.roles={role}\nnode.id={node}\nlog.dirs={self.folder}/data-{node}\n"
+                f"listeners={listener}://127.0.0.1:{port}\ncontroller.listener.names=CONTROLLER\n"
+                f"controller.quorum.voters=0@127.0.0.1:{ports[0]}\nbroker.rack=zone-{node % 2}\n")
+            nodes[node] = self.start(path)
+        for port in ports[1:]:
+            self.tool(TOPICS, "--list", "--bootstrap-server", f"127.0.0.1:{port}")
+        server = f"127.0.0.1:{ports[1]}"
+        topics = {"orders": (2, "1:2:3,1:2:4,1:3:4,2:3:4"), "clicks": (1, "2,2:3,2:1,3:1")}
+        for name, (min_isr, replicas) in topics.items():
+            self.tool(TOPICS, "--bootstrap-server", server, "--create", "--topic", name,
+                      "--replica-assignment", replicas, f"--config=min.insync.replicas={min_isr}")
+        partitions = [f"{name}-{number}" for name in topics for number in range(4)]
+        nodes[3].terminate()
+        nodes[3].wait()
+        self.assertFalse([each for each in partitions if self.rejects_writes(server, each)])
+
+        files = []
+        for name, *arguments in (("Topic", "--describe"), ("LogDirs", "--describe"),
+                                 ("MetadataQuorum", "describe", "--replication"),
+                                 ("BrokerApiVersions",)):
+            files.append(self.folder / f"{name}.txt")
+            files[-1].write_text(self.tool(f"org.apache.kafka.tools.{name}Command",
+                                           "--bootstrap-server", server, *arguments))
+        others = [self.folder / "endpoints.txt", self.folder / "status.txt"]
+        others[0].write_text(self.tool("org.apache.kafka.tools.ClusterTool", "list-endpoints",
+                                       "--bootstrap-server", server, "--include-fenced-brokers"))
+        others[1].write_text(self.tool("org.apache.kafka.tools.MetadataQuorumCommand",
+                                       "--bootstrap-server", server, "describe", "--status"))
+        move = self.folder / "move.json"
+        move.write_text('{"partitions": [{"topic": "clicks", "partition": 0, "replicas": [4]}]}')
+        sources = ["--bootstrap-server", server], files, files[:2] + others
+        results = [[audit(self.folder / "out", *source, option, "--allow=one-more-fault")
+                    for option in ("--restart=2", f"--reassign={move}", "--remove=3")]
+                   for source in sources]
+        for restart, moved, removal in results:
+            self.assertEqual(restart["operation"], results[0][0]["operation"])
+            self.assertEqual(restart["questions"], [])
+            self.assertGreater(moved["operation"][1]["bytes"], 0)
+        self.tool("org.apache.kafka.tools.reassign.ReassignPartitionsCommand", "--verify",
+                  "--bootstrap-server", server, "--reassignment-json-file",
+                  removal["corrected"]["path"])
+
+        nodes[2].terminate()
+        nodes[2].wait()
+        predicted = {each["partition"]: each["kind"] for each in restart["operation"][1]["risks"]}
+        self.assertEqual(predicted,
+                         {"orders-0": "below-min-isr", "orders-3": "below-min-isr",
+                          "clicks-0": "offline", "clicks-1": "offline"})
+        self.assertEqual({each for each in partitions if self.rejects_writes(server, each)},
+                         set(predicted))
 
     def start_with_scram(self, mechanisms: list[str]) -> dict[str, int]:
         """Starts one node with the user alice, and returns its port for each protocol."""
@@ -96,7 +163,7 @@ class RealKafka(ServeTest):
         path.write_text("".join(f"{name}={value}\n" for name, value in own.items()))
         self.start(path, *(f"--add-scram={each}=[name=alice,password={PASSWORD}]"
                            for each in mechanisms))
-        self.tool("org.apache.kafka.tools.TopicCommand", "--create", "--topic", "orders",
+        self.tool(TOPICS, "--create", "--topic", "orders",
                   "--bootstrap-server", f"127.0.0.1:{ports['PLAINTEXT']}")
         return ports
 

@@ -274,6 +274,14 @@ Deployment with_assumptions(Deployment deployment) {
     return deployment;
 }
 
+std::vector<Note> assumptions_about_software(Deployment deployment) {
+    deployment.assumed.clear();
+    assume_release(deployment);
+    assume_earlier_defaults(deployment);
+    assume_clients(deployment);
+    return deployment.assumed;
+}
+
 std::set<std::string> questions_about(const Deployment& deployment) {
     using enum model::config::Scope;
     std::set<std::string> questions = deployment.questions;

@@ -19,6 +19,9 @@ namespace assize::scenarios::audit {
 /// Deployment::sources. Calling this function on its own result changes only the notes.
 Deployment with_assumptions(Deployment deployment);
 
+/// Returns only the notes of with_assumptions() about the release and the clients.
+std::vector<Note> assumptions_about_software(Deployment deployment);
+
 /// Returns Deployment::questions together with the questions about the brokers, the racks and the
 /// clients that the inputs do not describe. with_assumptions() chooses the safest usual value for
 /// each of them, so a risk does not depend on these choices, but a pass would.

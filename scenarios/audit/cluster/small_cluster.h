@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,8 @@ struct SmallCluster {
     bool has_single_replica = false;  // True if a simulated topic has only one replica.
     bool has_assumed_racks = false;
     std::set<std::string> spring_groups = {};  // The groups whose members are Spring listeners.
+    std::shared_ptr<const AuditedOperation> operation = nullptr;  // See AuditResult.
+    bool skips_operation = false;  // True if the rows of the operation have only their faults.
 };
 
 /// Builds the small cluster that represents a deployment.

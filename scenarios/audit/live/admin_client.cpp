@@ -226,14 +226,21 @@ sim::Result<void, FileError> apply_command_config(rd_kafka_conf_t& conf, const s
 
 }  // namespace
 
+sim::Result<AdminSettings, FileError> admin_settings(
+    const std::optional<std::string>& command_config) {
+    AdminSettings conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
+    rd_kafka_conf_set_log_cb(conf.get(), nullptr);
+    rd_kafka_conf_set(conf.get(), "client.id", "assize-audit", nullptr, 0);
+    if (command_config) TRY(apply_command_config(*conf, *command_config));
+    return conf;
+}
+
 sim::Result<void, FileError> AdminClient::connect(
     const std::string& bootstrap_servers, const std::optional<std::string>& command_config) {
     const auto fail = [&](const std::string& message) {
         return sim::Failure(FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, message});
     };
-    AdminSettings conf(rd_kafka_conf_new(), rd_kafka_conf_destroy);
-    rd_kafka_conf_set(conf.get(), "client.id", "assize-audit", nullptr, 0);
-    if (command_config) TRY(apply_command_config(*conf, *command_config));
+    AdminSettings conf = TRY(admin_settings(command_config));
     if (const auto done = create_handle(bootstrap_servers, std::move(conf)); !done) {
         return fail(done.error());
     }
@@ -266,7 +273,6 @@ sim::Result<void, FileError> AdminClient::connect(
 
 sim::Result<void, std::string> AdminClient::create_handle(const std::string& bootstrap_servers,
                                                           AdminSettings conf) {
-    rd_kafka_conf_set_log_cb(conf.get(), nullptr);
     if (ScramRelay::is_needed(*conf)) {
         conf = TRY(connections_->relay.emplace().take_over(std::move(conf)));
         rd_kafka_conf_set_log_cb(conf.get(), nullptr);

@@ -24,6 +24,11 @@ struct DescribedConfig {
     model::config::Settings all = {};
 };
 
+/// Returns the TLS and SASL settings of a properties file for librdkafka or Java. Each client needs
+/// its own result, because librdkafka moves the certificates out of it.
+sim::Result<AdminSettings, FileError> admin_settings(
+    const std::optional<std::string>& command_config);
+
 /// A read-only client for a real cluster. It prints nothing. Its errors are sentences that include
 /// the reason given by librdkafka or the broker.
 class AdminClient : sim::NonCopyable {

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "scenarios/audit/live/admin_client.h"
+#include "scenarios/audit/live/read_details.h"
 #include "scenarios/audit/read/nodes.h"
 #include "scenarios/audit/read/places.h"
 #include "sim/containers.h"
@@ -62,8 +63,8 @@ void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& r
             "," + described_value(brokers.front(), "controller.quorum.voters");
         const bool votes = voters.find("," + name + "@") != voters.npos;
         down.own["process.roles"] = votes ? "broker,controller" : "broker";
-        reading.assume(
-            Note::Weight::kLoss,
+        reading.guess(
+            Note::Guess::kHealth,
             fmt::format("Broker {} is down. It is simulated as running, with the rack and "
                         "the settings of broker {}.",
                         name, brokers.front().name));
@@ -111,26 +112,46 @@ model::config::Settings settings_of_topic(const DescribedConfig& topic, const De
     return settings;
 }
 
-std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata) {
+/// Returns the topics, and adds their partitions to `state`.
+std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata, ReportedState& state) {
     std::map<std::string, Topic> topics;
     for (const auto& each : std::span(metadata.topics, metadata.topics + metadata.topic_cnt)) {
         Topic topic{.name = each.topic, .partitions = each.partition_cnt};
-        std::map<std::int32_t, std::vector<std::int32_t>> replicas;
+        std::map<std::int32_t, PartitionState> partitions;
         int fewest = INT16_MAX;
         for (const auto& it : std::span(each.partitions, each.partitions + each.partition_cnt)) {
-            replicas[it.id].assign(it.replicas, it.replicas + it.replica_cnt);
+            PartitionState& own = partitions[it.id];
+            own.replicas.assign(it.replicas, it.replicas + it.replica_cnt);
+            own.isr.assign(it.isrs, it.isrs + it.isr_cnt);
+            if (sim::contains(own.isr, it.leader)) own.leader = it.leader;
             fewest = std::min(fewest, it.replica_cnt);
         }
         // Skip a topic that is being created or deleted.
-        if (replicas.empty() || fewest == 0) continue;
-        for (auto& [id, own] : replicas) topic.assignment.push_back(std::move(own));
+        if (partitions.empty() || fewest == 0) continue;
+        for (auto& [id, own] : partitions) {
+            topic.assignment.push_back(own.replicas);
+            state.partitions[each.topic].push_back(std::move(own));
+        }
         topic.replication_factor = static_cast<std::int16_t>(fewest);
         topics.emplace(each.topic, std::move(topic));
     }
     return topics;
 }
 
-sim::Result<void, std::string> read_through(AdminClient& client, Reading& reading) {
+void add_running_brokers(const std::vector<DescribedConfig>& brokers, Reading& reading) {
+    reading.deployment.state.lists_all_running_brokers = true;
+    for (const DescribedConfig& broker : brokers) {
+        const std::int32_t id = std::stoi(broker.name);
+        reading.deployment.state.brokers[id].is_running = true;
+        if (reading.deployment.has_known_defaults || broker.all.contains("broker.rack"))
+            reading.report_rack(id, described_value(broker, "broker.rack"),
+                                reading.deployment.sources.front().path, 0);
+    }
+}
+
+sim::Result<void, std::string> read_through(AdminClient& client,
+                                            std::optional<AdminSettings> for_details,
+                                            Reading& reading) {
     Deployment& deployment = reading.deployment;
     const std::string path = deployment.sources.front().path;
     const auto metadata = TRY(client.metadata());
@@ -150,7 +171,7 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
     deployment.has_known_defaults = hidden.empty();
     const std::string why = described ? "The brokers hide their settings" : described.error();
 
-    std::map<std::string, Topic> topics = topics_in(all);
+    std::map<std::string, Topic> topics = topics_in(all, deployment.state);
     names.clear();
     for (const auto& [name, topic] : topics) names.push_back(name);
     const auto configs = TRY(client.describe(RD_KAFKA_RESOURCE_TOPIC, names));
@@ -177,10 +198,12 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
                         why, fmt::join(hidden, ", ")),
             path, 0);
     }
+    add_running_brokers(brokers, reading);
     add_brokers_that_are_down(brokers, reading);
     std::vector<Configuration> nodes;
     for (const auto& each : brokers) nodes.push_back(configuration_of_broker(each, path));
     add_nodes(nodes, reading);
+    if (for_details) read_details(std::move(*for_details), all, reading);
     reading.assume(Note::Weight::kLoss,
                    "All nodes have volumes. A running cluster does not report this.");
     if (!described_value(brokers.front(), "authorizer.class.name").empty()) {
@@ -193,11 +216,15 @@ sim::Result<void, std::string> read_through(AdminClient& client, Reading& readin
 }  // namespace
 
 sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
-                                                const std::optional<std::string>& command_config) {
+                                                const std::optional<std::string>& command_config,
+                                                ReportedState given, LiveDetails details) {
     AdminClient client;
     TRY(client.connect(bootstrap_servers, command_config));
-    Reading reading{.deployment = {.sources = {{bootstrap_servers, Format::kLiveCluster}}}};
-    if (const auto done = read_through(client, reading); !done) {
+    Reading reading{.deployment = {.sources = {{bootstrap_servers, Format::kLiveCluster}},
+                                   .state = std::move(given)}};
+    std::optional<AdminSettings> for_details;
+    if (details == LiveDetails::kRead) for_details = TRY(admin_settings(command_config));
+    if (const auto done = read_through(client, std::move(for_details), reading); !done) {
         return sim::Failure(
             FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, done.error()});
     }

@@ -1,35 +1,27 @@
 #pragma once
 
-#include <librdkafka/rdkafka.h>
-#include <openssl/types.h>
 #include <sys/socket.h>
 
 #include <list>
-#include <memory>
 #include <mutex>
 #include <string>
 #include <thread>
 
-#include "model/security/scram.h"
+#include "scenarios/audit/live/broker_login.h"
 #include "sim/native/os/owned_descriptor.h"
 #include "sim/non_copyable.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::audit {
 
-using AdminSettings = std::unique_ptr<rd_kafka_conf_t, void (*)(rd_kafka_conf_t*)>;
-
 /// Logs in with SCRAM on behalf of librdkafka. Before 2.6.1, librdkafka repeats its nonce in the
 /// final message, and Kafka 4 rejects that. With the relay, librdkafka uses PLAINTEXT on a socket
 /// pair. For each connection, a thread connects to the broker, performs the TLS handshake and the
 /// login, and then copies requests and responses. The relay does not listen on any port.
-/// Source: RFC 5802; Kafka, ScramSaslServer; librdkafka, CHANGELOG.md of 2.6.1.
+/// Source: librdkafka, CHANGELOG.md of 2.6.1.
 class ScramRelay : sim::NonCopyable {
 public:
-    struct Problem {
-        std::string reason;
-        bool is_rejection = false;  // True if the login itself failed.
-    };
+    using Problem = BrokerLogin::Problem;
 
     /// Returns true if `conf` selects SCRAM, and the loaded librdkafka repeats its nonce.
     static bool is_needed(const rd_kafka_conf_t& conf);
@@ -56,16 +48,8 @@ private:
         std::thread thread = {};
     };
     sim::Result<void, Problem> relay(const Link& link) const;
-    sim::Result<void, Problem> start_tls(BIO& stream, const std::string& name) const;
-    sim::Result<void, Problem> log_in(BIO& stream) const;
 
-    model::security::Mechanism mechanism_{};
-    std::string user_, password_, client_id_;
-    bool checks_host_ = true;
-    /// A handle without brokers. It owns `tls_`, which is null for SASL_PLAINTEXT.
-    std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> tls_owner_{nullptr, rd_kafka_destroy};
-    SSL_CTX* tls_ = nullptr;
-
+    BrokerLogin login_;
     std::mutex mutex_;  // Protects the following members.
     std::list<Link> links_;
     Problem problem_;

@@ -4,13 +4,14 @@
 
 #include <algorithm>
 #include <charconv>
-#include <functional>
 #include <utility>
 
 #include "model/config/key_text.h"
 #include "model/config/value.h"
 #include "scenarios/audit/read/one_cluster.h"
 #include "scenarios/audit/read/places.h"
+#include "sim/containers.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::audit {
 
@@ -29,6 +30,10 @@ std::int32_t unused_id(const std::vector<Node>& nodes) {
     return id;
 }
 
+void erase_guesses(Note::Guess guess, Deployment& deployment) {
+    std::erase_if(deployment.assumed, [&](const Note& each) { return each.guess == guess; });
+}
+
 /// Builds a node from its configuration. The node's id is -1 if no id is configured.
 Node configured_node(const Configuration& configuration, Reading& reading) {
     Node node{
@@ -38,6 +43,7 @@ Node configured_node(const Configuration& configuration, Reading& reading) {
         if (key == "node.id" || key == "broker.id") {
             const auto id = model::config::read_number(model::config::trimmed(setting.value));
             if (id && *id >= 0 && *id <= INT32_MAX) node.id = static_cast<std::int32_t>(*id);
+            if (node.id >= 0) node.given_id = node.id;
             if (name.empty()) continue;
             reading.assume(Note::Weight::kNone,
                            "The unresolved " + key + " is an id that no other node has.",
@@ -121,6 +127,13 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
                        quorum.setting->path, quorum.setting->line);
     }
     if (deployment.zookeepers > 0) return;
+    if (quorum.setting && quorum.setting->key == "controller.quorum.voters") {
+        for (const std::string& voter : parts_of(quorum.setting->value, ',')) {
+            const auto id = sim::parse_number<std::int32_t>(voter.substr(0, voter.find('@')));
+            if (id) deployment.state.voters[*id];
+        }
+        if (std::ssize(deployment.state.voters) != quorum.size) deployment.state.voters.clear();
+    }
     std::vector<Node>& nodes = deployment.nodes;
     const auto present = std::ranges::count_if(nodes, &Node::is_controller);
     if (present >= std::max(quorum.size, 1)) return;
@@ -296,9 +309,9 @@ void assume_three_racks(std::string_view reason, const std::string& path, int li
         int& turn = node.is_broker() ? brokers : controllers;
         node.rack = fmt::format("rack-{}", turn++ % 3 + 1);
     }
-    reading.assume(Note::Weight::kLoss,
-                   fmt::format("The nodes are spread evenly over up to 3 racks, since {}.", reason),
-                   path, line);
+    reading.guess(Note::Guess::kRacks,
+                  fmt::format("The nodes are spread evenly over up to 3 racks, since {}.", reason),
+                  path, line);
 }
 
 std::optional<KafkaVersion> version_at(std::string_view text) {
@@ -337,7 +350,7 @@ void match_brokers_with_replicas(Reading& reading) {
     };
     const auto topics = source(Format::kTopicDescriptions);
     if (topics == deployment.sources.end() || std::ranges::none_of(nodes, &Node::is_broker)) return;
-    const std::set<std::int32_t> named = deployment.brokers_with_replicas();
+    const std::set<std::int32_t> named = deployment.named_brokers();
     for (const std::int32_t id : named) {
         const auto same = std::ranges::find(nodes, id, &Node::id);
         if (same != nodes.end() && same->is_broker()) continue;
@@ -358,15 +371,37 @@ void match_brokers_with_replicas(Reading& reading) {
             deployment.has_assumed_racks |= added.rack.has_value();
             // The replicas disprove the number of brokers that was inferred from the brokers'
             // files.
-            std::erase_if(deployment.assumed, std::mem_fn(&Note::guesses_brokers));
+            erase_guesses(Note::Guess::kBrokers, deployment);
         }
         idle->id = id;
-        reading.assume(Note::Weight::kLoss,
-                       fmt::format("The replicas are on {} brokers. Those that no other file names "
-                                   "are configured like the others.",
-                                   named.size()),
-                       topics->path);
+        reading.assume(
+            Note::Weight::kLoss,
+            fmt::format("The {} {} brokers. Those that no other file names are "
+                        "configured like the others.",
+                        deployment.state.brokers.empty() ? "replicas are on" : "inputs name",
+                        named.size()),
+            topics->path);
     }
+}
+
+void give_reported_racks(Reading& reading) {
+    Deployment& deployment = reading.deployment;
+    const auto rack_of = [&](const Node& node) {
+        return sim::value_or_empty(deployment.state.brokers, node.id).rack;
+    };
+    bool are_all_known = true;
+    for (const Node& node : deployment.nodes) {
+        if (node.given_id == node.id && node.rack && rack_of(node) && !deployment.has_assumed_racks)
+            reading.report_rack(node.id, *node.rack, "broker.rack", 0);
+        are_all_known &= !node.is_broker() || rack_of(node);
+    }
+    if (!are_all_known || deployment.nodes.empty()) return;
+    for (Node& node : deployment.nodes) {
+        if (rack_of(node) || deployment.has_assumed_racks)
+            node.rack = rack_of(node) == "" ? std::nullopt : rack_of(node);
+    }
+    deployment.has_assumed_racks = false;
+    erase_guesses(Note::Guess::kRacks, deployment);
 }
 
 void check_stated_brokers(Reading& reading) {

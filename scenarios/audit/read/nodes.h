@@ -77,6 +77,9 @@ void ignore_variable(const std::string& name, const std::string& path, int line,
 /// are added. If an input specified the number, an error is reported.
 void match_brokers_with_replicas(Reading& reading);
 
+/// If Deployment::state has the rack of each broker, gives the nodes these racks.
+void give_reported_racks(Reading& reading);
+
 /// Reports an error if the inputs contradict Deployment::stated_brokers.
 void check_stated_brokers(Reading& reading);
 

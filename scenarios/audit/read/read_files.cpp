@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdlib>
 #include <filesystem>
+#include <span>
 #include <utility>
 
 #include "model/config/key_text.h"
@@ -27,11 +28,14 @@ namespace {
 /// file's format. Once all formats are known, the readers in kClusterReaders read their files
 /// first. The other readers follow in the order of this list.
 const std::array kReaders = {
-    &kComposeReader,           &kStrimziReader,    &kKubernetesReader,
-    &kTerraformReader,         &kSpringBootReader, &kHelmReader,
-    &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader,
+    &kLogDirsReader,          &kBrokerListReader, &kQuorumReader,     &kTopicDescriptionsReader,
+    &kComposeReader,          &kStrimziReader,    &kKubernetesReader, &kTerraformReader,
+    &kSpringBootReader,       &kHelmReader,       &kLibrdkafkaReader, &kJavaClientReader,
     &kServerPropertiesReader,
 };
+/// The readers of the outputs of Kafka's tools. These files can be large, and need only their
+/// lines.
+const auto kToolReaders = std::span(kReaders).first<4>();
 const std::array kClusterReaders = {&kComposeReader,   &kStrimziReader, &kKubernetesReader,
                                     &kTerraformReader, &kHelmReader,    &kServerPropertiesReader};
 
@@ -41,7 +45,8 @@ struct ParsedFile {
     InputFile file;
     /// The error from parsing the file in the syntax that it appears to use.
     std::optional<FileError> syntax_error = std::nullopt;
-    int stray_line = 0;  // The line of a YAML document that is not a map, or 0.
+    int stray_line = 0;            // The line of a YAML document that is not a map, or 0.
+    const Reader* tool = nullptr;  // Set for the output of a tool, which is not parsed further.
 };
 
 /// Returns true if more lines look like "key: value" than like "key=value".
@@ -87,13 +92,24 @@ void parse_as_properties(const std::string& text, ParsedFile& parsed) {
 sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
     const std::string decoded = TRY(sim::text_of_file(bytes));
     ParsedFile parsed{.file = {.path = path}};
-    std::string text;
     for (std::string_view rest = decoded; !rest.empty();) {
         if (parsed.file.lines.size() == kMaxLines)
             return sim::Failure(std::string("it has more than 2,000,000 lines"));
-        const std::string_view line = rest.substr(0, rest.find('\n'));
+        const std::string& line = parsed.file.lines.emplace_back(rest.substr(0, rest.find('\n')));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-        text.append(parsed.file.lines.emplace_back(line)) += '\n';
+    }
+    for (const Reader* each : kToolReaders) {
+        if (!each->recognises(parsed.file)) continue;
+        if (parsed.tool) {
+            return sim::Failure(fmt::format("it has both {} and {}; save each in its own file",
+                                            parsed.tool->name, each->name));
+        }
+        parsed.tool = each;
+    }
+    if (parsed.tool) return parsed;
+    std::string text;
+    for (const std::string& line : parsed.file.lines) {
+        text.append(line) += '\n';
         // Maven replaces placeholders such as "@project.name@" during the build. They are not valid
         // YAML, so mark them as variables instead.
         if (const std::size_t at = line.find(": @"); at != line.npos) {
@@ -131,6 +147,11 @@ FileError why_not_understood(const ParsedFile& parsed) {
                     " is not rendered (for a chart, pass the output of `helm template`)");
         }
         ++line;
+    }
+    if (!file.documents.empty() && !file.documents[0]["partitions"].children.empty() &&
+        file.documents[0]["partitions"].children[0]["replicas"]) {
+        return {file.path, first, 1,
+                "this is the input of kafka-reassign-partitions; pass it with --reassign"};
     }
     if (file.path.ends_with(".toml")) {
         return {file.path, first, first == 0 ? 0 : 1,
@@ -208,7 +229,6 @@ void check_resource(const std::string& path, const Yaml& resource, Reading& read
 /// Rejects the parts of a file that its reader would not see.
 void check_documents(const ParsedFile& parsed, const Reader& reader, Reading& reading) {
     const InputFile& file = parsed.file;
-    if (&reader == &kTopicDescriptionsReader) return;
     if (parsed.syntax_error && file.documents.empty())
         return reading.errors.push_back(why_not_understood(parsed));
     if (parsed.stray_line > 0 && !file.documents.empty())
@@ -320,11 +340,21 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
     Reading reading{.deployment = std::move(start)};
     std::vector<Source>& sources = reading.deployment.sources;
     std::map<Format, std::vector<InputFile>> files;
-    for (const auto& [path, text] : texts) {
+    const auto add = [&](InputFile& file, Format format) {
+        file.source = sources.size();
+        sources.push_back({file.path, format});
+        files[format].push_back(std::move(file));
+    };
+    for (auto& [path, text] : texts) {
         if (std::ranges::count(sources, path, &Source::path) > 0) continue;
         auto parsed = parse_input(path, text);
         if (!parsed) {
             reading.errors.push_back({.path = path, .message = parsed.error()});
+            continue;
+        }
+        if (parsed->tool) {
+            std::string().swap(text);
+            add(parsed->file, parsed->tool->format);
             continue;
         }
         if (const auto error = why_infrastructure_code(parsed->file)) {
@@ -350,9 +380,7 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
         if (reader == &kHelmReader && std::ranges::any_of(parsed->file.lines, creates))
             reading.ask("Pass the output of helm template instead of " + path +
                         ", because it has a script that creates topics.");
-        parsed->file.source = sources.size();
-        sources.push_back({path, reader->format});
-        files[reader->format].push_back(std::move(parsed->file));
+        add(parsed->file, reader->format);
     }
     if (!reading.errors.empty()) return sim::Failure(reading.errors);
 
@@ -363,10 +391,11 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
         if (auto own = files.extract(reader->format)) reader->read(own.mapped(), reading);
     }
     for (const Reader* reader : kReaders) {
-        if (files.contains(reader->format)) reader->read(files[reader->format], reading);
+        if (auto own = files.extract(reader->format)) reader->read(own.mapped(), reading);
     }
     merge_topics(reading);
     if (reading.errors.empty()) match_brokers_with_replicas(reading);
+    if (reading.errors.empty()) give_reported_racks(reading);
     if (reading.errors.empty()) check_stated_brokers(reading);
     if (!reading.errors.empty()) return sim::Failure(reading.errors);
     add_listed_notes(reading);

@@ -176,6 +176,22 @@ void Reading::note_override(const Written& earlier, const Written& later) {
                        later.path));
 }
 
+void Reading::guess(Note::Guess part, std::string text, const std::string& path, int line) {
+    assume(Note::Weight::kLoss, text, path, line);
+    sim::find_by(deployment.assumed, text, &Note::text)->guess = part;
+}
+
+void Reading::report_rack(std::int32_t broker, const std::string& rack, const std::string& path,
+                          int line) {
+    std::optional<std::string>& known = deployment.state.brokers[broker].rack;
+    if (known && known != rack) {
+        reject(path, line,
+               fmt::format("broker {} has the rack '{}', but --racks or another input says '{}'",
+                           broker, rack, *known));
+    }
+    known = rack;
+}
+
 void Reading::doubt_cluster(std::string text, const std::string& path, int line) {
     add_note_once(deployment.assumed, {.weight = Note::Weight::kLoss,
                                        .text = std::move(text),

@@ -64,6 +64,11 @@ struct Reading {
     /// assume() and ignore() add a note, unless a note with the same text already exists.
     void assume(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
     void ignore(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
+    /// Like assume(), for a note that has Note::guess.
+    void guess(Note::Guess part, std::string text, const std::string& path = {}, int line = 0);
+    /// Stores a rack in Deployment::state. Reports an error if the broker has another rack there.
+    void report_rack(std::int32_t broker, const std::string& rack, const std::string& path,
+                     int line);
 
     /// Adds a sentence to Deployment::questions, so that the audit cannot pass.
     void ask(std::string question) { deployment.questions.insert(std::move(question)); }
@@ -102,6 +107,9 @@ struct Reader {
     void (*read)(const std::vector<InputFile>& files, Reading& reading);
 };
 
+/// The output of a tool is recognized within this many lines. Prompts and warnings may precede it.
+inline constexpr std::size_t kLinesOfHeading = 200;
+
 // The readers that are listed in kReaders in read_files.cpp.
 extern const Reader kComposeReader;
 extern const Reader kStrimziReader;
@@ -110,6 +118,9 @@ extern const Reader kTerraformReader;
 extern const Reader kHelmReader;
 extern const Reader kServerPropertiesReader;
 extern const Reader kTopicDescriptionsReader;
+extern const Reader kLogDirsReader;
+extern const Reader kBrokerListReader;
+extern const Reader kQuorumReader;
 extern const Reader kSpringBootReader;
 extern const Reader kLibrdkafkaReader;
 extern const Reader kJavaClientReader;

@@ -60,8 +60,10 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
                   "replication factors. To be exact, use --brokers.",
                   brokers);
     if (!stated) {
-        reading.deployment.assumed.push_back(
-            {.weight = Note::Weight::kLoss, .text = guess, .path = path, .guesses_brokers = true});
+        reading.deployment.assumed.push_back({.weight = Note::Weight::kLoss,
+                                              .text = guess,
+                                              .path = path,
+                                              .guess = Note::Guess::kBrokers});
     }
     reading.deployment.has_assumed_racks |= added.rack && brokers > files;
     if (added.rack && files == 1 && brokers > 1) {

@@ -3,12 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
 #include "model/config/key_text.h"
-#include "model/config/value.h"
+#include "model/config/words.h"
 #include "scenarios/audit/read/reader.h"
+#include "sim/containers.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios::audit {
 
@@ -16,12 +19,24 @@ namespace {
 
 // Returns the word after a label. Accepts any whitespace, because the spacing differs between
 // releases, and terminals replace tabs with spaces.
-std::optional<std::string> described_field(std::string_view line, std::string_view label) {
+std::optional<std::string_view> described_field(std::string_view line, std::string_view label) {
     const std::size_t at = line.find(label);
     if (at == line.npos) return std::nullopt;
     line = model::config::trimmed(line.substr(at + label.size()));
-    const std::string_view word = line.substr(0, line.find_first_of(" \t"));
-    return std::string(word.ends_with(':') ? "" : word);
+    const auto is_blank = [](char each) { return each == ' ' || each == '\t'; };
+    const std::string_view word(line.begin(), std::ranges::find_if(line, is_blank));
+    return word.ends_with(':') ? "" : word;
+}
+
+/// Returns std::nullopt unless the text is a list of different broker ids.
+std::optional<BrokerIds> described_brokers(std::string_view text) {
+    BrokerIds ids;
+    for (const std::string_view word : model::config::Words(text, ',')) {
+        const auto id = sim::parse_number<std::int32_t>(word);
+        if (id < 0 || sim::contains(ids, id)) return std::nullopt;
+        ids.push_back(*id);
+    }
+    return ids;
 }
 
 bool is_line_of_topic(std::string_view line) {
@@ -50,6 +65,7 @@ public:
                                     "simulation begins with all in sync.",
                                     lagging_),
                         file_.path);
+        reading_.deployment.ignored.back().guess = Note::Guess::kHealth;
     }
 
 private:
@@ -67,7 +83,7 @@ private:
     }
 
     std::int32_t count(const std::string& line, const std::string& name) {
-        const std::string text = described_field(line, name + ":").value_or("");
+        const std::string text(described_field(line, name + ":").value_or(""));
         return reading_.count({name, text, file_.path, line_}, 1);
     }
 
@@ -75,7 +91,9 @@ private:
         // Remove the spaces after commas, because a space would end the list of settings.
         for (std::size_t at; (at = line.find(", ")) != line.npos;) line.erase(at + 1, 1);
         end_topic();
-        topic_ = Topic{.name = *described_field(line, "Topic:"), .path = file_.path, .line = line_};
+        topic_ = Topic{.name = std::string(*described_field(line, "Topic:")),
+                       .path = file_.path,
+                       .line = line_};
         topic_->partitions = count(line, "PartitionCount");
         topic_->replication_factor =
             static_cast<std::int16_t>(std::min(count(line, "ReplicationFactor"), INT16_MAX));
@@ -83,6 +101,11 @@ private:
         const std::size_t label = line.find("Configs:");
         std::string list = label == line.npos ? "," : line.substr(label + 8);
         list = std::string(model::config::trimmed(list.substr(0, list.find("MarkedForDeletion:"))));
+        // Thousands of topics usually share a few lists.
+        if (const auto* known = sim::lookup(configs_, list)) {
+            topic_->config = *known;
+            return;
+        }
         bool is_whole = !list.ends_with(',') && list.find_first_of(" \t") >= list.find('{');
         for (const auto& part : parts_of(list, ',')) {
             if (const std::size_t equals = part.find('='); equals != part.npos) {
@@ -104,6 +127,7 @@ private:
         for (const Written& each : configs) {
             reading_.set(model::config::Scope::kTopic, each, topic_->config);
         }
+        configs_[list] = topic_->config;
     }
 
     void add_partition(const std::string& line) {
@@ -111,31 +135,63 @@ private:
             return reading_.reject(file_.path, line_,
                                    "expected a line with the PartitionCount of this topic first");
         }
+        bool is_valid = described_field(line, "Isr:").has_value();
         const auto ids = [&](const char* label) {
-            return parts_of(described_field(line, label).value_or(""), ',');
+            const std::string_view text = described_field(line, label).value_or("");
+            const auto listed = described_brokers(text == "N/A" ? "" : text);
+            is_valid &= listed.has_value();
+            return listed.value_or(BrokerIds());
         };
-        // During a reassignment, the list has both the old and the new replicas. Drop the replicas
-        // that are being removed. Also drop observers, which are never in the ISR.
-        std::vector<std::string> listed = ids("Replicas:");
-        for (const char* label : {"Removing Replicas:", "Observers:"}) {
-            for (const std::string& id : ids(label)) std::erase(listed, id);
-        }
-        std::vector<std::int32_t>& replicas = topic_->assignment.emplace_back();
-        for (const std::string& text : listed) {
-            const auto id = model::config::read_number(text).value_or(-1);
-            if (id < 0 || id > INT32_MAX || sim::contains(replicas, id)) break;
-            replicas.push_back(static_cast<std::int32_t>(id));
-        }
-        if (replicas.empty() || replicas.size() != listed.size() ||
-            !described_field(line, "Isr:")) {
-            reading_.reject(file_.path, line_,
-                            "expected 'Replicas:' with the ids of brokers, and 'Isr:'");
+        // "Elr:" has a prefix in "LastKnownElr:", but comes first.
+        PartitionState state{.replicas = ids("Replicas:"),
+                             .isr = ids("Isr:"),
+                             .elr = ids("Elr:"),
+                             .adding = ids("Adding Replicas:"),
+                             .removing = ids("Removing Replicas:")};
+        const auto drop = [](BrokerIds& all, const BrokerIds& others) {
+            std::erase_if(all, [&](std::int32_t id) { return sim::contains(others, id); });
+        };
+        // An observer is in the ISR only while it stands in for a replica.
+        BrokerIds observers = ids("Observers:");
+        drop(observers, state.isr);
+        drop(state.replicas, observers);
+        // During a reassignment, the list has both the old and the new replicas.
+        BrokerIds& replicas = topic_->assignment.emplace_back(state.replicas);
+        drop(replicas, state.removing);
+        if (replicas.empty() || !is_valid) {
+            return reading_.reject(file_.path, line_,
+                                   "expected 'Replicas:' with the ids of brokers, and 'Isr:'");
         }
         // Lower the replication factor to the number of remaining replicas. During a reassignment,
         // the printed ReplicationFactor also counts the replicas that are being removed.
         topic_->replication_factor = static_cast<std::int16_t>(
             std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
-        lagging_ += ids("Isr:").size() < replicas.size();
+        lagging_ += state.isr.size() < replicas.size();
+        add_state(line, std::move(state));
+    }
+
+    void add_state(const std::string& line, PartitionState state) {
+        const std::string_view leader = described_field(line, "Leader:").value_or("");
+        if (leader != "none" && leader != "-1") {
+            state.leader = sim::parse_number<std::int32_t>(leader).value_or(-1);
+            if (!sim::contains(state.isr, state.leader)) {
+                return reading_.reject(file_.path, line_,
+                                       "expected 'Leader:' with a member of the ISR, or with none");
+            }
+        }
+        for (const BrokerIds* list : {&state.isr, &state.adding, &state.removing}) {
+            const auto is_replica = [&](auto id) { return sim::contains(state.replicas, id); };
+            if (!std::ranges::all_of(*list, is_replica))
+                return reading_.reject(file_.path, line_,
+                                       "a broker of this line is not in 'Replicas:'");
+        }
+        const auto number =
+            sim::parse_number<std::int32_t>(described_field(line, "Partition:").value_or(""));
+        if (number < 0 || number >= topic_->partitions ||
+            !states_.emplace(*number, std::move(state)).second) {
+            reading_.reject(file_.path, line_,
+                            "expected 'Partition:' with a new number below the PartitionCount");
+        }
     }
 
     // Adds the current topic. It may have no partitions, because --topics-with-overrides omits
@@ -148,12 +204,24 @@ private:
                             fmt::format("expected {} partitions of {}, but {} follow",
                                         topic_->partitions, topic_->name, assignment.size()));
         }
+        std::vector<PartitionState> states;
+        for (auto& [number, state] : std::exchange(states_, {})) states.push_back(std::move(state));
+        auto& reported = reading_.deployment.state.partitions;
+        if (const auto* earlier = sim::lookup(reported, topic_->name);
+            earlier && *earlier != states) {
+            reading_
+                .ignored_names["The state of these topics is taken from their first description"]
+                .insert(topic_->name);
+        }
+        if (!states.empty()) reported.emplace(topic_->name, std::move(states));
         reading_.deployment.topics.push_back(*std::exchange(topic_, std::nullopt));
     }
 
     const InputFile& file_;
     Reading& reading_;
     std::optional<Topic> topic_;
+    std::map<std::int32_t, PartitionState> states_;  // The partitions of `topic_`.
+    std::map<std::string, model::config::Settings> configs_;
     int line_ = 0;
     int lagging_ = 0;
 };
@@ -168,7 +236,7 @@ void read_topic_descriptions(const std::vector<InputFile>& files, Reading& readi
     for (const InputFile& file : files) TopicDescriptions(file, reading).read();
     std::vector<Node>& nodes = reading.deployment.nodes;
     if (!nodes.empty()) return;
-    const std::set<std::int32_t> ids = reading.deployment.brokers_with_replicas();
+    const std::set<std::int32_t> ids = reading.deployment.named_brokers();
     for (const std::int32_t id : ids) nodes.push_back({.id = id});
     if (ids.empty()) return;
     const auto stated = reading.deployment.stated_brokers;
@@ -176,11 +244,19 @@ void read_topic_descriptions(const std::vector<InputFile>& files, Reading& readi
         if (!ids.contains(id)) nodes.push_back({.id = id});
     }
     reading.deployment.has_known_defaults = false;
-    reading.assume(Note::Weight::kLoss,
-                   fmt::format("The number of brokers is {}, judging by {}. They have volumes, no "
-                               "racks, and Kafka's defaults.",
-                               nodes.size(), stated ? "--brokers" : "the replicas"),
-                   files.front().path);
+    const auto& reported = reading.deployment.state.brokers;
+    const bool has_racks = std::ranges::all_of(nodes, [&](const Node& node) {
+        return sim::value_or_empty(reported, node.id).rack.has_value();
+    });
+    reading.guess(Note::Guess::kBrokers,
+                  fmt::format("The number of brokers is {}, judging by {}. They have volumes{} and "
+                              "Kafka's defaults.",
+                              nodes.size(),
+                              stated             ? "--brokers"
+                              : reported.empty() ? "the replicas"
+                                                 : "the inputs",
+                              has_racks ? "" : ", no racks,"),
+                  files.front().path);
 }
 
 }  // namespace

@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "model/config/key_text.h"
 #include "reports/words/sentences.h"
 #include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/report/operation_report.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios::audit::wording {
@@ -59,7 +61,8 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
         named = first.impact;
         places = places.subspan(1);
         const auto is_same = [&](CellPosition place) {
-            return place.impact == first.impact && place.cell().concern != Concern::kRedelivery;
+            return place.impact == first.impact && place.cell().concern != Concern::kRedelivery &&
+                   place.cell().concern != Concern::kWithoutOperation;
         };
         add("The same happens after ", is_same, topics_in_all(result, first));
     }
@@ -75,16 +78,24 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
     add("Some impacts of ", with_concern(Concern::kAssumption), " depend on an assumption");
     add("Spring's default error handler logs and skips the record in ",
         with_concern(Concern::kErrorHandler), ", which does not count as a risk");
+    add("Some impacts of ", with_concern(Concern::kWithoutOperation),
+        " also occur without the operation, so they do not count as its risks");
     add("--allow accepts impacts of ", with_concern(Concern::kAllowed));
     return sentences;
 }
 
+/// Returns true if a row of an operation has not tried each leader with each victim.
+bool has_untried_cases(const Row& row) {
+    return row.step && std::cmp_less(row.runs, row.step->runs);
+}
+
 /// Returns a sentence for each reason why the table may be incomplete or wrong.
 Phrases doubts_about(const AuditResult& result) {
-    Phrases untried, unchecked, doubts;
+    Phrases untried, partial, unchecked, doubts;
     std::string why_unchecked;
     for (const Row& row : result.rows) {
         if (row.runs == 0 && row.not_applicable.empty()) untried.push_back(row.fault);
+        if (row.runs > 0 && has_untried_cases(row)) partial.push_back(row.fault);
         if (row.unchecked > 0) unchecked.push_back(row.fault);
         if (why_unchecked.empty()) why_unchecked = row.why_unchecked;
     }
@@ -96,6 +107,12 @@ Phrases doubts_about(const AuditResult& result) {
                                      listed(unchecked, 4), why_unchecked));
     }
     if (!untried.empty()) doubts.push_back("There is no result for " + listed(untried, 4) + ".");
+    if (!partial.empty()) {
+        doubts.push_back("Some cases of " + listed(partial, 4) +
+                         " have no result; give a larger --budget, and no --runs.");
+    }
+    if (result.has_steps() && !bug_warnings(*result.operation).empty())
+        doubts.emplace_back("The operation meets the conditions of a known Kafka bug.");
     if (std::ranges::any_of(result.rows, &Row::stops_only_replica)) {
         doubts.push_back(
             "A topic with one replica is unavailable for as long as its broker is down, so it "
@@ -121,6 +138,7 @@ bool is_in_doubt(const AuditResult& result) {
     const AuditPolicy& policy = result.policy;
     const auto is_open = [&](const Row& row) {
         return policy.doubts(row) || (row.runs == 0 && row.not_applicable.empty()) ||
+               has_untried_cases(row) ||
                (row.stops_only_replica && !policy.allows(Impact::kWriteOutage));
     };
     const auto is_allowed = [&](const KnownBug& bug) {
@@ -134,6 +152,7 @@ bool is_in_doubt(const AuditResult& result) {
 
 /// Returns a sentence such as "The cluster survives 16 of 17 faults, such as one crash".
 std::string survival_sentence(const AuditResult& result) {
+    if (result.has_steps()) return safe_operation_sentence(result);
     Phrases examples;
     for (const Row& row : result.rows) {
         if (is_survived(row) && examples.size() < 2)
@@ -159,7 +178,7 @@ std::string survived_faults(const AuditResult& result) {
         faults.push_back(row.fault);
         has_few_runs |= row.runs < kRunsForAllRoles;
     }
-    if (faults.empty()) return "";
+    if (faults.empty() || result.has_steps()) return "";
     return fmt::format("Survived: {}.{}", fmt::join(faults, ", "),
                        has_few_runs ? " The runs were too few to hit each role of a node, so more "
                                       "runs may find more impacts."
@@ -175,6 +194,8 @@ Conclusion result_line(const AuditResult& result, const std::vector<CellPosition
     const auto starts_with = [&](Concern concern) {
         return !places.empty() && places.front().cell().concern == concern;
     };
+    if (const std::string exact = exact_risks_sentence(result); !exact.empty())
+        return {kViolated, kBad, "AT RISK", exact};
     if (starts_with(Concern::kRisk))
         return {kViolated, kBad, "AT RISK", impact_kind_sentence(result, places.front())};
     const AuditPolicy& policy = result.policy;
@@ -190,7 +211,7 @@ Conclusion result_line(const AuditResult& result, const std::vector<CellPosition
         if (policy.named.denied.contains(bug.caveat))
             return {kViolated, kBad, "FAILED", "--deny forbids the bug " + bug.caveat};
     }
-    if (std::ranges::none_of(result.rows, &Row::runs))
+    if (std::ranges::none_of(result.rows, &Row::runs) && !result.has_steps())
         return {kUndecided, kUnsure, "UNDECIDED", "No run ended with a verdict"};
     if (!result.is_completed || starts_with(Concern::kAssumedClient) ||
         starts_with(Concern::kAssumption) || is_in_doubt(result))
@@ -215,10 +236,14 @@ Conclusion conclusion_of(const AuditResult& result) {
         if (!result.broken_run) conclusion.code = ExitCode::kInterrupted;
     }
     Phrases details = other_impact(result, places);
-    // The result line reports the internal error, so the first risk needs its own sentence.
-    if (result.broken_run && !places.empty() && places.front().cell().concern == Concern::kRisk)
+    // If the result line reports something else, the first risk needs its own sentence.
+    if ((result.broken_run || !exact_risks_sentence(result).empty()) && !places.empty() &&
+        places.front().cell().concern == Concern::kRisk)
         details.insert(details.begin(), impact_kind_sentence(result, places.front()) + ".");
-    if (conclusion.label == "UNDECIDED" && has_questions(result)) {
+    if (result.has_steps() && has_questions(result)) {
+        details.push_back(fmt::format("Some risks could not be checked. {}",
+                                      fmt::join(result.deployment.questions, " ")));
+    } else if (conclusion.label == "UNDECIDED" && has_questions(result)) {
         details.insert(details.begin(),
                        fmt::format("The result depends on values that the audit assumed to be "
                                    "safe. {} To accept the assumptions, use --allow unchecked.",

@@ -8,6 +8,7 @@
 #include "reports/words/sentences.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/report/operation_report.h"
 
 namespace assize::scenarios::audit {
 
@@ -24,8 +25,9 @@ void add_audit_input(Document& document, const AuditResult& result, std::size_t 
     for (const Source& source : result.deployment.sources)
         sources.push_back(fmt::format("{} ({})", source.path, wording::format_name(source.format)));
     std::vector<Document::Row> rows{{"Input", wording::listed(sources, max_sources)}};
-    if (const std::string cluster = wording::cluster_text(result.deployment); !cluster.empty())
-        rows.push_back({"Cluster", cluster});
+    const std::string cluster = result.has_steps() ? wording::state_text(result.operation->before)
+                                                   : wording::cluster_text(result.deployment);
+    if (!cluster.empty()) rows.push_back({"Cluster", cluster});
     std::map<std::string, std::vector<std::string>> brokers;
     for (const Orchestration& each : result.deployment.orchestrations)
         brokers[wording::orchestration_text(each)].push_back(each.name);
@@ -73,13 +75,22 @@ public:
     AuditSections(Document& document, const AuditResult& result, const ExampleFiles& files)
         : document_(document), result_(result), files_(files) {}
 
+    void add_operation() {
+        if (!result_.operation) return;
+        wording::add_exact_risks(document_, result_);
+        if (!result_.has_steps()) return;
+        const auto* svg = sim::lookup(files_.pictures, kOperationPicture);
+        wording::add_operation(document_, result_, svg ? "data:image/svg+xml," + as_url(*svg) : "");
+    }
+
     void add_table() {
+        if (result_.has_steps() && result_.rows.empty()) return;
         Document::Row headings{"fault"};
         for (const Impact impact : kAllImpacts) {
             if (is_shown(impact))
                 headings.emplace_back(std::string(wording::kImpactNames[impact].heading));
         }
-        if (!advice_.empty()) headings.emplace_back("fix");
+        if (has_fixes()) headings.emplace_back("fix");
         std::vector<Document::Row> rows;
         std::vector<std::string> impossible;
         for (const Row& row : result_.rows) {
@@ -89,7 +100,12 @@ public:
                 impossible.push_back(row.fault);
             }
         }
-        document_.footer();
+        constexpr std::size_t kRowsOfThreeGroups = 9;
+        if (result_.has_steps() && rows.size() > kRowsOfThreeGroups) {
+            document_.heading("The runs of these groups", Document::Level::kDetail);
+        } else {
+            document_.footer();
+        }
         document_.anchor("faults");
         document_.table(headings, rows);
         document_.paragraph(wording::table_legend(result_));
@@ -172,6 +188,8 @@ private:
         return advice.fix ? fmt::format("Fix {}: {}", advice.number, advice.title) : advice.title;
     }
 
+    bool has_fixes() const { return !advice_.empty() && !result_.has_steps(); }
+
     /// Most clusters have no transactions, and the table has little room.
     bool is_shown(Impact impact) const {
         const auto has_it = [&](const Row& row) { return row.cells[impact].runs > 0; };
@@ -193,7 +211,7 @@ private:
             cell.tone = place.is_severe() ? Tone::kBad : Tone::kUnsure;
             fixes.insert(advice->fix ? std::to_string(advice->number) : "none");
         }
-        if (!advice_.empty()) cells.emplace_back(fmt::format("{}", fmt::join(fixes, ",")));
+        if (has_fixes()) cells.emplace_back(fmt::format("{}", fmt::join(fixes, ",")));
         return cells;
     }
 
@@ -210,11 +228,13 @@ private:
             if (!advice.shares_lines) add_edits(advice.fix->edits);
         } else {
             const std::string cause =
-                example.cause.empty() ? "" : " In one run, " + example.cause + ".";
+                example.cause.empty() || example.concern == Concern::kWithoutOperation
+                    ? ""
+                    : " In one run, " + example.cause + ".";
             document_.paragraph(fmt::format("This concerns {}.{}", impacts_text(advice), cause));
         }
-        if (&advice == &advice_.front() && example.concern != Concern::kRedelivery &&
-            !example.plan.empty())
+        if ((&advice == &advice_.front() || result_.has_steps()) &&
+            example.concern != Concern::kRedelivery && !example.plan.empty())
             document_.code("See the problem", wording::replay_command(example.plan));
         Document::Row links;
         if (advice.shares_lines) links.emplace_back("The edits for this fix", "#shared-edits");
@@ -287,6 +307,7 @@ Document audit_document(const AuditResult& result, const ExampleFiles& files) {
     document.anchor("input");
     add_audit_input(document, result, kSourcesShown);
     AuditSections sections(document, result, files);
+    sections.add_operation();
     sections.add_table();
     sections.add_fixes();
     sections.add_bugs();

@@ -3,6 +3,7 @@
 #include "reports/json/json_text.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/report/operation_report.h"
 
 namespace assize::scenarios::audit {
 
@@ -88,18 +89,19 @@ struct AuditJson {
     }
 
     static Json of(const Cell& cell) {
-        return {{"runs", cell.runs},
-                {"groups", cell.groups},
-                {"concern", name_of(cell.concern,
-                                    {"risk", "assumed-client", "assumption", "beyond-replication",
-                                     "redelivery", "error-handler", "allowed"})},
-                {"cause", cell.cause},
-                {"plan", or_null(cell.plan)},
-                {"timeline", or_null(cell.timeline)},
-                {"report", or_null(cell.report)},
-                {"remedy", name_of(cell.fix_status,
-                                   {"not-needed", "found", "none", "out-of-time", "conflict"})},
-                {"fix", cell.fix ? of(*cell.fix) : Json()}};
+        return {
+            {"runs", cell.runs},
+            {"groups", cell.groups},
+            {"concern", name_of(cell.concern,
+                                {"risk", "assumed-client", "assumption", "beyond-replication",
+                                 "redelivery", "error-handler", "without-operation", "allowed"})},
+            {"cause", cell.cause},
+            {"plan", or_null(cell.plan)},
+            {"timeline", or_null(cell.timeline)},
+            {"report", or_null(cell.report)},
+            {"remedy",
+             name_of(cell.fix_status, {"not-needed", "found", "none", "out-of-time", "conflict"})},
+            {"fix", cell.fix ? of(*cell.fix) : Json()}};
     }
 
     static Json of(const Row& row) {
@@ -158,21 +160,22 @@ std::string audit_json(const AuditResult& result, const std::string& git) {
                     {"clients", AuditJson::of(deployment.clients)},
                     {"groups", AuditJson::of(result.groups)}};
     const wording::Conclusion conclusion = wording::conclusion_of(result);
-    const Json json{{"schema", 1},
-                    {"git", git},
-                    {"completed", result.is_completed},
-                    {"exit_code", static_cast<int>(conclusion.code)},
-                    {"label", conclusion.label},
-                    {"answer", conclusion.sentence},
-                    {"read", read},
-                    {"assumed", AuditJson::of(deployment.assumed)},
-                    {"questions", deployment.questions},
-                    {"ignored", AuditJson::of(deployment.ignored)},
-                    {"rows", AuditJson::of(result.rows)},
-                    {"all_fixes", result.all_fixes ? AuditJson::of(*result.all_fixes) : Json()},
-                    {"edits", AuditJson::of(all_edits(result, wording::advice_of(result)))},
-                    {"known_bugs", AuditJson::of(result.known_bugs)},
-                    {"reproduce", result.reproduce}};
+    Json json{{"schema", 1},
+              {"git", git},
+              {"completed", result.is_completed},
+              {"exit_code", static_cast<int>(conclusion.code)},
+              {"label", conclusion.label},
+              {"answer", conclusion.sentence},
+              {"read", read},
+              {"assumed", AuditJson::of(deployment.assumed)},
+              {"questions", deployment.questions},
+              {"ignored", AuditJson::of(deployment.ignored)},
+              {"rows", AuditJson::of(result.rows)},
+              {"all_fixes", result.all_fixes ? AuditJson::of(*result.all_fixes) : Json()},
+              {"edits", AuditJson::of(all_edits(result, wording::advice_of(result)))},
+              {"known_bugs", AuditJson::of(result.known_bugs)},
+              {"reproduce", result.reproduce}};
+    if (result.operation) wording::add_operation_json(json, result);
     return reports::json_text(json, reports::JsonLayout::kDocument);
 }
 

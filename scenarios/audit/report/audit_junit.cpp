@@ -5,6 +5,7 @@
 #include "reports/words/sentences.h"
 #include "scenarios/audit/report/audit_report.h"
 #include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/report/operation_report.h"
 #include "scenarios/search/batch/results/junit.h"
 
 namespace assize::scenarios::audit {
@@ -27,6 +28,26 @@ std::string junit_body(const AuditResult& result, wording::CellPosition place,
     return cell.plan.empty() ? text : text + wording::replay_command(cell.plan) + "\n";
 }
 
+/// Returns a test case with one failure for each kind of risk, which names its first partition.
+JunitCase junit_case_of_step(const AuditResult& result, const OperationStep& step) {
+    const ClusterState& state = result.operation->before;
+    JunitCase made{wording::step_name(step)};
+    for (const Risk& risk : step.risks) {
+        if (result.policy.allows(risk.kind) ||
+            sim::find_by(made.outcomes, risk.name(), &JunitCase::Outcome::type))
+            continue;
+        made.outcomes.push_back(
+            {"failure",
+             fmt::format("{}: {}", risk.partition ? state.name_of(*risk.partition) : "the quorum",
+                         wording::risk_reason(risk, step, state)),
+             std::string(risk.name()),
+             fmt::format("This step has {} of this kind, which audit.json lists.",
+                         reports::count_of(std::ranges::count(step.risks, risk.kind, &Risk::kind),
+                                           "risk"))});
+    }
+    return made;
+}
+
 }  // namespace
 
 std::string audit_junit(const AuditResult& result, const std::string& git) {
@@ -37,6 +58,10 @@ std::string audit_junit(const AuditResult& result, const std::string& git) {
                       {"completed", result.is_completed ? "true" : "false"}}};
     const std::string incomplete =
         "the audit has not completed: it was interrupted or killed, or is still running";
+    for (std::size_t i = 0; result.operation && i < result.operation->answer.steps.size(); ++i) {
+        const OperationStep& step = result.operation->answer.steps[i];
+        if (i > 0 || !step.risks.empty()) suite.cases.push_back(junit_case_of_step(result, step));
+    }
     const std::vector<wording::Advice> advice = wording::advice_of(result);
     for (const Row& row : result.rows) {
         auto& outcomes = suite.cases.emplace_back(JunitCase{row.fault}).outcomes;

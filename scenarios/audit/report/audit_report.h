@@ -18,9 +18,12 @@ namespace assize::scenarios::audit {
 /// Fails: a name is unknown. The error message gives this name and lists the valid names.
 sim::Result<std::set<Impact>, std::string> parse_impacts(std::string_view names);
 
+inline constexpr const char* kOperationPicture = "operation.svg";
+
 /// The files of the example runs. Only audit.html shows them.
 struct ExampleFiles {
-    std::map<std::string, std::string> pictures = {};  // SVG documents, by Cell::timeline.
+    /// SVG documents, by Cell::timeline or kOperationPicture.
+    std::map<std::string, std::string> pictures = {};
     /// The audit's folder, as it appears in the cells' paths. Links are relative to this folder.
     std::string folder = {};
 };

@@ -103,7 +103,8 @@ std::string_view format_name(Format format) {
     constexpr std::string_view kNames[] = {
         "server.properties",  "Docker Compose", "Strimzi",    "Helm values",
         "topic descriptions", "Java client",    "librdkafka", "Spring Boot",
-        "live cluster",       "Kubernetes",     "Amazon MSK"};
+        "live cluster",       "Kubernetes",     "Amazon MSK", "log directories",
+        "list of brokers",    "quorum"};
     return kNames[static_cast<std::size_t>(format)];
 }
 
@@ -230,6 +231,10 @@ std::vector<Advice> advice_of(const AuditResult& result) {
             own = {0, "Consumers must tolerate records that are delivered again"};
         } else if (cell.concern == Concern::kErrorHandler) {
             own = {0, "To keep a bad record, give Spring a DeadLetterPublishingRecoverer"};
+        } else if (cell.concern == Concern::kWithoutOperation) {
+            own = {0, "Impacts that the faults also have without the operation"};
+        } else if (place.row->step) {
+            own = {0, "Impacts of the operation with one more fault"};
         } else if (cell.fix_status == Cell::FixStatus::kNone) {
             own = {0, "No setting helps"};
         } else if (cell.fix_status == Cell::FixStatus::kConflict) {
@@ -407,6 +412,15 @@ bool AuditPolicy::allows(Impact impact) const {
     if (fail_on.contains(impact) || named.denied.contains(effect)) return false;
     // Whoever accepts all the effects that fail a run also accepts the milder ones.
     return has(effect) || std::ranges::all_of(checkers::kUnsafeEffects, has);
+}
+
+bool AuditPolicy::allows(Risk::Kind risk) const {
+    using enum Impact;
+    // The impact that each kind of risk leads to, in the order of Risk::Kind.
+    constexpr Impact kImpacts[] = {kWriteOutage, kWriteOutage, kWriteOutage, kStuck,      kLost,
+                                   kLost,        kLost,        kWriteOutage, kWriteOutage};
+    const auto index = static_cast<std::size_t>(risk);
+    return named.allowed.contains(Risk::kNames[index]) || allows(kImpacts[index]);
 }
 
 bool AuditPolicy::fails(const Row& row, Impact impact) const {

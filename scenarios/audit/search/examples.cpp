@@ -62,7 +62,8 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
       workers_(workers) {
     for (const Impact impact : kAllImpacts) {
         for (std::size_t row = 0; row < result.rows.size(); ++row) {
-            if (result.rows[row].cells[impact].runs == 0) continue;
+            const Cell& cell = result.rows[row].cells[impact];
+            if (cell.runs == 0 || cell.concern == Concern::kWithoutOperation) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
                                    clearest_run(runs.unchanged(row), impact)};
             auto* same = sim::find_by(chosen_, job, &Example::job);

@@ -12,15 +12,6 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns whether the release has the bug, or std::nullopt if this is unknown.
-std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
-    const std::pair<int, int> own{release.major, release.minor};
-    const auto& [first, last, is_range] = bug.affected;
-    if (is_range) return first <= own && own <= last;
-    if (own == first || own == last) return true;
-    return std::nullopt;
-}
-
 std::string explanation_of(const checkers::ImpactTotal& total, const Outcome& outcome) {
     const auto failure = std::ranges::find(outcome.failures, total.property, &Failure::property);
     if (failure == outcome.failures.end()) return total.sentence;
@@ -132,6 +123,14 @@ std::int64_t longest_seconds_of(PricedRuns runs, Impact outage) {
 }
 
 }  // namespace
+
+std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
+    const std::pair<int, int> own{release.major, release.minor};
+    const auto& [first, last, is_range] = bug.affected;
+    if (is_range) return first <= own && own <= last;
+    if (own == first || own == last) return true;
+    return std::nullopt;
+}
 
 ImpactColumns impact_of(const Outcome& outcome, KafkaVersion release) {
     using enum Outcome::Ending;

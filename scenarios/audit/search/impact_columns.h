@@ -59,6 +59,9 @@ struct ImpactColumns {
     bool has(Impact kind) const { return !columns[kind].cause.empty(); }
 };
 
+/// Returns whether the release has the bug, or std::nullopt if this is unknown.
+std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug);
+
 /// Summarizes a run for a cluster that uses the given Kafka release.
 ///
 /// A run has no verdict if it did not finish, reached a gap in the model, or triggered a bug that

@@ -5,14 +5,22 @@
 
 #include "scenarios/audit/cluster/changes.h"
 #include "scenarios/audit/cluster/fault_rows.h"
+#include "scenarios/audit/cluster/step_rows.h"
 #include "scenarios/search/batch/workers/run_plans.h"
 
 namespace assize::scenarios::audit {
 
+std::vector<Row> all_rows_of(const SmallCluster& cluster) {
+    const bool has_steps = cluster.operation && cluster.operation->has_steps();
+    return has_steps ? rows_of_steps(*cluster.operation) : rows_of(cluster);
+}
+
 RowRuns::RowRuns(const Deployment& deployment, SmallCluster cluster, std::uint64_t seed,
                  int workers)
-    : deployment_(deployment), rows_(rows_of(cluster)), seed_(seed), workers_(workers) {
-    clusters_.push_back(std::move(cluster));
+    : deployment_(deployment), rows_(all_rows_of(cluster)), seed_(seed), workers_(workers) {
+    clusters_.push_back(cluster);
+    if (!cluster.operation || !cluster.operation->has_steps()) return;
+    clusters_.emplace_back(std::move(cluster)).skips_operation = true;
 }
 
 std::optional<std::size_t> RowRuns::cluster_with(std::span<const Change> changes) {
@@ -31,7 +39,9 @@ std::optional<std::size_t> RowRuns::cluster_with(std::span<const Change> changes
 }
 
 Plan RowRuns::plan(const Job& job) const {
-    return plan_of(clusters_[job.cluster], rows_[job.row].fault, seed_ + job.run);
+    const Row& row = rows_[job.row];
+    if (row.step) return plan_of_step(clusters_[job.cluster], row, seed_ + job.run);
+    return plan_of(clusters_[job.cluster], row.fault, seed_ + job.run);
 }
 
 bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {

@@ -16,12 +16,17 @@
 
 namespace assize::scenarios::audit {
 
+/// Returns the rows of the operation, or the rows of the configuration if there is no operation.
+std::vector<Row> all_rows_of(const SmallCluster& cluster);
+
 /// Executes and caches the runs of an audit, both on the user's cluster and on clusters with
 /// changed settings. Each run is executed only once.
 class RowRuns {
 public:
     /// The value of Job::cluster for the user's cluster without any changes.
     static constexpr std::size_t kUnchanged = 0;
+    /// In the audit of an operation, the cluster that has the faults without that operation.
+    static constexpr std::size_t kWithoutOperation = 1;
     /// The audit counts the effects itself, so the failures of its runs are only violations.
     static inline const AttemptLimits kLimits{
         .judged = Judged::kAll,
@@ -29,7 +34,7 @@ public:
 
     struct Job {
         std::size_t cluster;
-        std::size_t row;  // Index in rows_of().
+        std::size_t row;  // Index in all_rows_of().
         /// Runs count from 0. The seed of a run is the first seed plus this number.
         std::size_t run;
         auto operator<=>(const Job&) const = default;

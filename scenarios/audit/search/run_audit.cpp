@@ -36,11 +36,9 @@ class Auditor {
 public:
     Auditor(const Deployment& deployment, const SmallCluster& cluster, const AuditOptions& options)
         : options_(options),
-          result_(result_before_runs(deployment, cluster)),
+          result_(result_before_runs(deployment, cluster, options.policy)),
           runs_(deployment, cluster, options.seed, options.workers),
-          fixes_(runs_) {
-        result_.policy = options.policy;
-    }
+          fixes_(runs_) {}
 
     sim::Result<AuditResult, std::string> go();
 
@@ -49,6 +47,9 @@ private:
     RowRuns::Stop until(std::int64_t end, std::string step);
     bool run_rows(std::size_t runs, std::int64_t end);
     void count_runs();
+    void run_configuration();
+    void run_operation();
+    sim::Result<void, std::string> write_examples();
     sim::Result<void, std::string> list_bugs();
 
     const AuditOptions& options_;
@@ -56,6 +57,8 @@ private:
     RowRuns runs_;
     FixSearch fixes_;
     std::optional<Examples> examples_;
+    std::size_t runs_of_row_ =
+        options_.runs ? static_cast<std::size_t>(*options_.runs) : kMinRunsOfRow;
 };
 
 /// Returns the elapsed time in thousandths of the budget. Returns 0 if there is no budget.
@@ -115,7 +118,9 @@ void Auditor::count_runs() {
                                     : Duplicates::kOnlyProcessed;
         for (const Impact impact : kAllImpacts) {
             Cell& cell = row.cells[impact] = {};
-            cell.concern = concern_of(runs_.cluster(), row.fault, impact, duplicates);
+            // Each further fault hits one node, as the faults of the row "crash" do.
+            cell.concern =
+                concern_of(runs_.cluster(), row.step ? "crash" : row.fault, impact, duplicates);
             if (cell.concern <= Concern::kAssumption && options_.policy.allows(impact))
                 cell.concern = Concern::kAllowed;
             std::set<std::string> topics;
@@ -125,7 +130,7 @@ void Auditor::count_runs() {
                 if (found.cause.empty()) continue;
                 ++cell.runs;
                 cell.cause = found.cause;
-                cell.fix_status = Cell::FixStatus::kOutOfTime;
+                if (!row.step) cell.fix_status = Cell::FixStatus::kOutOfTime;
                 topics.insert(found.topics.begin(), found.topics.end());
             }
             for (std::size_t group = 0; group < result_.groups.size(); ++group) {
@@ -133,8 +138,8 @@ void Auditor::count_runs() {
             }
         }
     }
-    result_.reproduce =
-        fmt::format("{} --seed {} --runs {}", options_.command, options_.seed, most);
+    result_.reproduce = fmt::format("{} --seed {}", options_.command, options_.seed);
+    if (options_.runs || !result_.has_steps()) result_.reproduce += fmt::format(" --runs {}", most);
 }
 
 /// Lists each bug once, with the plan of the first run in which the bug occurred. Violations
@@ -171,8 +176,8 @@ sim::Result<void, std::string> Auditor::list_bugs() {
     return {};
 }
 
-sim::Result<AuditResult, std::string> Auditor::go() {
-    auto runs = options_.runs ? static_cast<std::size_t>(*options_.runs) : kMinRunsOfRow;
+void Auditor::run_configuration() {
+    std::size_t& runs = runs_of_row_;
     run_rows(runs, kFirstTableUntil);
     if (options_.on_first_table) options_.on_first_table(result_);
     bool has_time = run_rows(runs, kMinRunsUntil);
@@ -185,8 +190,43 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         runs = runs * static_cast<std::size_t>(percent) / 100;
         has_time = run_rows(runs, kMoreRunsUntil);
     }
-    TRY(list_bugs());
+}
 
+/// Runs each case once, and then repeats the rows that have an impact without the operation.
+void Auditor::run_operation() {
+    std::vector<RowRuns::Job> jobs;
+    for (std::size_t row = 0; row < result_.rows.size(); ++row) {
+        const std::size_t runs = options_.runs ? runs_of_row_ : result_.rows[row].step->runs;
+        for (std::size_t run = 0; run < runs; ++run)
+            jobs.push_back({RowRuns::kUnchanged, row, run});
+    }
+    sim::stable_sort(jobs, {}, &RowRuns::Job::run);
+    runs_.run(jobs, until(kMoreRunsUntil, "the operation with one more fault"));
+    count_runs();
+    const auto is_open = [](const Cell& cell) {
+        return cell.runs > 0 && cell.concern <= Concern::kAssumption;
+    };
+    std::erase_if(jobs, [&](const RowRuns::Job& job) {
+        return !runs_.find(job) ||
+               std::ranges::none_of(result_.rows[job.row].cells.values, is_open);
+    });
+    for (RowRuns::Job& job : jobs) job.cluster = RowRuns::kWithoutOperation;
+    runs_.run(jobs, until(kFixesUntil, "the same faults without the operation"));
+    std::vector<ByImpact<std::int64_t>> without(result_.rows.size());
+    for (const RowRuns::Job& job : jobs) {
+        for (const Impact impact : kAllImpacts)
+            without[job.row][impact] += runs_.find(job) && runs_.find(job)->has(impact);
+    }
+    for (std::size_t row = 0; row < result_.rows.size(); ++row) {
+        for (const Impact impact : kAllImpacts) {
+            Cell& cell = result_.rows[row].cells[impact];
+            if (is_open(cell) && without[row][impact] >= cell.runs)
+                cell.concern = Concern::kWithoutOperation;
+        }
+    }
+}
+
+sim::Result<void, std::string> Auditor::write_examples() {
     examples_.emplace(runs_, result_, options_.folder, options_.program, options_.workers);
     const std::string step = "shrinking and drawing examples";
     const RowRuns::Stop stop = until(kDrawingUntil, step);
@@ -196,13 +236,21 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         // each share would otherwise be zero.
         const std::int64_t end =
             std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
-        TRY(examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop));
+        TRY(examples_->write_next(static_cast<std::int64_t>(runs_of_row_), until(end, step), stop));
         // If many timelines and reports are still unfinished, wait for them before shrinking the
         // next example. A timeline helps the user more than a smaller plan does.
         while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
             poll(nullptr, 0, 10);
     }
-    fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
+    return {};
+}
+
+sim::Result<AuditResult, std::string> Auditor::go() {
+    result_.has_steps() ? run_operation() : run_configuration();
+    TRY(list_bugs());
+    if (options_.writes_examples) TRY(write_examples());
+    if (!result_.has_steps())
+        fixes_.search(result_, until(kLastFixesUntil, "trying changes of settings"));
     if (const auto& broken = runs_.broken()) {
         result_.broken_run = runs_.find(*broken)->broken;
         result_.broken_run->plan =
@@ -214,9 +262,15 @@ sim::Result<AuditResult, std::string> Auditor::go() {
 
 }  // namespace
 
-AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster) {
-    AuditResult result{
-        .deployment = deployment, .groups = cluster.groups, .rows = rows_of(cluster)};
+AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster,
+                               const AuditPolicy& policy) {
+    AuditResult result{.deployment = deployment,
+                       .groups = cluster.groups,
+                       .rows = all_rows_of(cluster),
+                       .policy = policy,
+                       .operation = cluster.operation};
+    if (result.has_steps() && policy.named.allowed.contains(Risk::kNames.back()))
+        result.rows.clear();
     result.topics_left_out = cluster.topics_left_out;
     result.deployment.questions = questions_about(deployment);
     const auto add = [](std::vector<Note>& notes, const std::vector<Note>& more) {

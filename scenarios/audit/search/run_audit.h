@@ -16,7 +16,8 @@ namespace assize::scenarios::audit {
 struct AuditOptions {
     /// The seed of the first run of each row. Later runs use consecutive seeds.
     std::uint64_t seed = 1;
-    /// The number of runs for each row. The default is 20, or more if the budget allows it.
+    /// The number of runs for each row. The default is 20, or more if the budget allows it. For an
+    /// operation, the default is Row::StepCase::runs.
     /// Requires: `runs` or `budget_seconds` is set.
     std::optional<std::int64_t> runs = std::nullopt;
     /// The limit on the real time of the whole audit, as measured by `clock`. Without a limit, the
@@ -28,6 +29,7 @@ struct AuditOptions {
     /// The path of `assize`, which draws the examples. If it is empty, only their plans are
     /// written.
     std::string program = {};
+    bool writes_examples = true;
     /// The first words of the command that repeats the audit, such as "assize audit FILE".
     std::string command = {};
     AuditPolicy policy = {};
@@ -42,7 +44,8 @@ struct AuditOptions {
 /// Returns the result as it is before the first run. It has the notes, the topic groups, and empty
 /// rows.
 /// Requires: `cluster` is small_cluster_of(`deployment`). This also applies to run_audit().
-AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster);
+AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster,
+                               const AuditPolicy& policy = {});
 
 /// Runs the faults of each row, searches for fixes, and writes examples. If the audit is
 /// interrupted, returns the partial result.

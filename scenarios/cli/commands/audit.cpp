@@ -1,4 +1,8 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include "scenarios/audit/audit_command.h"
+#include "scenarios/audit/operation/steps.h"
 #include "scenarios/cli/command.h"
 #include "scenarios/cli/shared_options.h"
 #include "scenarios/plan/permissions.h"
@@ -16,7 +20,7 @@ void add_audit(Command& command) {
     command.option("file", "FILE...", options.paths,
                    "Your configuration: server.properties, Docker Compose, Kubernetes manifests, "
                    "Strimzi, Helm values, client settings, or the output of terraform show -json "
-                   "or kafka-topics --describe");
+                   "or of Kafka's tools, such as kafka-topics --describe");
     command
         .option("--brokers", "N", options.brokers, "The number of brokers, if no file states it")
         ->check(CLI::Range(1, 1000).description(""));
@@ -29,6 +33,15 @@ void add_audit(Command& command) {
         ->add_flag("--allow-commands", permissions().commands,
                    "Let --command-config name a command or a library, as for Kerberos")
         ->needs(servers);
+    add("--racks", options.racks, "The rack of each broker, such as 1:a,2:b,3:c", "LIST");
+    CLI::Option* reassign = add("--reassign", options.operation.reassign,
+                                "Check this JSON of kafka-reassign-partitions", "FILE");
+    add("--throttle", options.operation.throttle, "Its throttle, such as 50MB/s", "RATE")
+        ->needs(reassign);
+    add("--remove", options.operation.remove, "Check that these brokers can then stop permanently",
+        "IDS");
+    command.repeatable("--restart", "all|IDS|rack:NAME", options.operation.restarts,
+                       "Check that these brokers can then restart together, or all in turn");
     add("--budget", options.budget,
         "Finish within this real time. Without --runs, the default is 60s", "TIME");
     add("--runs", options.runs,
@@ -41,7 +54,11 @@ void add_audit(Command& command) {
         "Also fail for these impacts where they are no risk: lost, stuck, duplicated, reordered, "
         "skipped, torn, wrong, outage, write-outage, read-outage, failed-sends, or any",
         "LIST");
-    add_caveat_policy(command, options.caveats);
+    add_caveat_policy(command, options.caveats,
+                      {audit::Risk::kNames.begin(), audit::Risk::kNames.end()});
+    CLI::Option* allow = command.parser->get_option("--allow");
+    allow->description(fmt::format("{}. Also accepts a risk of an operation: {}",
+                                   allow->get_description(), fmt::join(audit::Risk::kNames, ", ")));
     add("--out", options.out, "The folder for the results (default: out/audit-FILE)", "DIR");
     command.outputs["--junit"] = OutputKind::kJunit;
     add("--junit", options.junit, "Also write the results as JUnit XML", "FILE");

@@ -33,3 +33,7 @@ endforeach()
 foreach(name IN ITEMS assumed clients containers manifests)
   assize_script_test(audit_${name} SCRIPT ${name}_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 endforeach()
+assize_script_test(audit_operations SCRIPT operation_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize>)
+assize_script_test(audit_operations_agree SCRIPT operation_property_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize> SLOW "*.test_many_clusters")

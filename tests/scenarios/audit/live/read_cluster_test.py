@@ -19,6 +19,8 @@ from secure_session import PASSWORD, SecureTest, run, settings_in, unpacked
 from serving import PROGRAM, ServeTest, assize
 
 READING = {"ApiVersions", "Metadata", "DescribeConfigs"}
+DETAILS = {"DescribeLogDirs", "DescribeQuorum", "DescribeTopicPartitions",
+           "ListPartitionReassignments"}
 
 
 def address(server) -> str:
@@ -37,6 +39,13 @@ def understood(test, servers: str, *arguments) -> str:
     return path.read_text()
 
 
+def apis_of_audit(server) -> set[str]:
+    server.stop()
+    lines = re.findall(rb'(?m)^{"id".*', unpacked(server.run / "trace.jsonl.zst"))
+    return {each["fact"]["api"] for each in map(json.loads, lines)
+            if each["kind"] == "message_sent" and each["process"] == "assize-audit"}
+
+
 def refusal(test, servers: str, *arguments) -> str:
     begun = time.monotonic()
     done = assize("audit", "--bootstrap-server", servers, "--out", test.folder / "out", *arguments)
@@ -53,13 +62,9 @@ class PlainCluster(ServeTest):
         client = self.folder / "producer.properties"
         client.write_text("acks=1\nkey.serializer=Text\n")
         live = audit(self.folder / "live", "--bootstrap-server", address(server), client)
-        server.stop()
-
+        self.assertEqual(apis_of_audit(server), READING)
         lines = re.findall(rb'(?m)^{"id".*', unpacked(server.run / "trace.jsonl.zst"))
         events = [json.loads(line) for line in lines]
-        sent = {each["fact"]["api"] for each in events
-                if each["kind"] == "message_sent" and each["process"] == "assize-audit"}
-        self.assertEqual(sent, READING)
         created = {each["fact"]["topic"] for each in events if each["kind"] == "topic_created"}
         self.assertEqual(created, set(one_cluster.TOPICS))
 
@@ -76,6 +81,24 @@ class PlainCluster(ServeTest):
         self.assertEqual(table_of(audit(self.folder / "files", *files, described, client)),
                          table_of(live))
         self.assertTrue(any(row["lost"] for row in live["rows"]))
+
+    def test_an_operation_gets_the_isr_the_sizes_and_the_quorum_from_requests_that_only_read(self):
+        (self.folder / "same.toml").write_text(
+            one_cluster.scenario() + '[[fault]]\nat = "0s"\nshut_down = "broker-3"\nfor = "30m"\n')
+        server = self.serve(self.folder / "same.toml")
+        while "broker 3 at" in run(["kcat", "-L", "-t", "orders", "-b", address(server)]).stdout:
+            time.sleep(0.2)
+        move = self.folder / "move.json"
+        move.write_text('{"partitions": [{"topic": "clicks", "partition": 0, "replicas": [2]}]}')
+        time.sleep(3)  # A voter is behind only after two seconds.
+        result = audit(self.folder / "out", "--bootstrap-server", address(server), "--restart=1",
+                       "--reassign", move, "--allow=one-more-fault")
+        _, moved, restart = result["operation"]
+        self.assertEqual(moved["bytes"], 0)
+        self.assertEqual({(each["kind"], each["partition"]) for each in restart["risks"]},
+                         {("quorum", None), ("below-min-isr", "orders-0"),
+                          ("below-min-isr", "orders-1")})
+        self.assertEqual(apis_of_audit(server), READING | DETAILS)
 
     def test_zookeeper_is_recognised(self):
         server = self.serve("--set", "cluster.zookeepers=3")
@@ -157,6 +180,9 @@ class NoCluster(ServeTest):
 class SecureCluster(SecureTest):
     def assert_logs_in(self, server, path):
         self.assertIn("brokers = 3", understood(self, address(server), "--command-config", path))
+        result = audit(self.folder / "out", "--bootstrap-server", address(server), "--restart=1",
+                       "--command-config", path, "--allow=one-more-fault")
+        self.assertNotIn("could not be read", str(result["ignored"]))
 
     def test_the_files_of_java_and_librdkafka_log_in_and_each_refusal_has_its_reason(self):
         server = self.secure('protocol = "sasl_ssl"\nmechanism = "SCRAM-SHA-512"')

@@ -29,6 +29,7 @@ nav:
       - Faults: guides/faults.md
       - Reading a result: guides/results.md
       - Auditing a configuration: guides/audit.md
+      - Checking an operation: guides/operations.md
       - Comparing settings: guides/throughput.md
       - Hunting: guides/hunt.md
       - Continuous integration: guides/ci.md

@@ -22,7 +22,7 @@ CAUSES = {None: "", "nodes": "- Cause: in the nodes\n",
           "client": "- Cause: in the Java client, which {client_does}\n",
           "both": "- Cause: in the nodes, and in the Java client, which {client_does}\n"}
 TYPES = {"integer": "number", "string": "text", "object": "table"}
-ENDS = {"at_once": "It takes effect at once, and has no key `for`."}
+ENDS = {"at_once": "It is not undone, and has no key `for`."}
 MAX_VALUES = 40  # Longer lists, such as that of Kafka's requests, would hide the other keys.
 DURATION_UNITS = "(ns|us|ms|s|m|h|d)"
 

@@ -174,9 +174,23 @@ private:
                         restarted.size(), count_of(std::ssize(fault.targets), "node")));
     }
 
-    void add_end_of_reassignment(const Fault& fault) {
+    /// Returns the partitions that a reassign names, separated by spaces.
+    std::string partitions_of(const Fault& fault) const {
         const std::string arguments = events_.text(fault.began, &model::FaultBegan::arguments);
-        const std::string names = arguments.substr(0, arguments.find('\t'));
+        return arguments.substr(0, arguments.find('\t'));
+    }
+
+    /// Returns true if another reassign of the partition began between `fault` and an event.
+    bool is_replaced(const Fault& fault, const std::string& partition, std::size_t before) const {
+        return std::ranges::any_of(events_.faults, [&](const Fault& each) {
+            return fault.began < each.began && each.began < before &&
+                   events_.text(each.began, &model::FaultBegan::action) == "reassign" &&
+                   (" " + partitions_of(each) + " ").contains(" " + partition + " ");
+        });
+    }
+
+    void add_end_of_reassignment(const Fault& fault) {
+        const std::string names = partitions_of(fault);
         const std::string padded = " " + names + " ";
         std::set<std::string> moving;
         for (const std::size_t each : events_.of({model::PartitionChanged::kName})) {
@@ -184,6 +198,7 @@ private:
                 fmt::format("{}-{}", events_.text(each, &model::PartitionChanged::topic),
                             events_.number(each, &model::PartitionChanged::partition));
             if (each < fault.began || !padded.contains(" " + partition + " ")) continue;
+            if (is_replaced(fault, partition, each)) return;
             const auto has = [&](const char* field) {
                 const auto brokers = log_.numbers(each, field);
                 return brokers && !brokers->empty();

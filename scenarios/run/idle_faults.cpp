@@ -80,6 +80,8 @@ std::optional<std::string> FaultDriver::why_idle(const FaultProgress& course) co
     }
     if (std::string absent = absent_client(course); !absent.empty()) return absent;
     if (course.effect->left_undone && !course.withdrawn_at) {
+        if (course.effect->ask && !course.error.empty())
+            return "its request failed with " + course.error;
         if (std::string rest = course.effect->left_undone(); !rest.empty()) return rest;
     }
     const bool is_idle = course.effect->hits && course.effect->hits() == 0;

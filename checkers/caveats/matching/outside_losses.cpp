@@ -26,9 +26,14 @@ public:
         // A replica that has crashed leaves the ELR when it registers again. The same record can
         // elect the last known leader (KIP-966).
         const auto has_left = [&](std::int32_t id) { return has_restarted(id, now.id); };
-        if (before && before->isr.empty() && now->elr.empty() && leader == last_leader_)
+        if (before && before->isr.empty() && now->elr.empty() &&
+            sim::contains(last_leaders_, leader))
             std::erase_if(eligible_, has_left);
-        if (now->leader) last_leader_ = now->leader;
+        if (now->leader) {
+            last_leaders_ = {leader};
+        } else if (before && before->leader && now->leader_epoch > before->leader_epoch + 1) {
+            last_leaders_ = before->isr;
+        }
         check_leader(now.id, losses);
         for (const std::int32_t broker : now->isr) {
             const bool is_back = !before || !sim::contains(before->isr, broker) ||
@@ -125,7 +130,9 @@ private:
     Past<model::PartitionChanged> state_;
     /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
     std::set<std::int32_t> eligible_;
-    std::optional<std::int32_t> last_leader_;
+    /// The last leader. If the polls have missed an election, any member of the ISR may have won
+    /// it.
+    std::vector<std::int32_t> last_leaders_;
     std::map<std::int32_t, sim::EventId> healed_at_;
     /// The replicas that entered the ELR while the leader had an old min.insync.replicas.
     std::set<std::int32_t> left_behind_;

@@ -13,6 +13,7 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/check.h"
+#include "model/planted_bug_list.h"
 #include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
@@ -222,8 +223,7 @@ const Withheld kWithheld[]{
      [](checkers::RunConfig& setup) { setup.topics.front().min_insync_replicas = 2; }},
 };
 
-checkers::Verdict verdict_without(const Withheld& withheld) {
-    const Plan plan = plan_of_caveat(withheld.caveat);
+checkers::Verdict verdict_without(const Withheld& withheld, const Plan& plan) {
     checkers::RunConfig setup = run_config_without_nodes(plan);
     if (withheld.change) withheld.change(setup);
     CheckersWithoutEvidence* own = nullptr;
@@ -241,7 +241,8 @@ checkers::Verdict verdict_without(const Withheld& withheld) {
 
 TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {
     for (const Withheld& withheld : kWithheld) {
-        const checkers::Verdict verdict = verdict_without(withheld);
+        const checkers::Verdict verdict =
+            verdict_without(withheld, plan_of_caveat(withheld.caveat));
         EXPECT_TRUE(
             std::ranges::any_of(verdict.properties, &checkers::PropertyVerdict::has_violation))
             << withheld.caveat;
@@ -267,7 +268,7 @@ TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_no_poll_shows_the_electi
                                  return polled && polled->leader_elected &&
                                         is_later_election(event);
                              }};
-    const checkers::Verdict verdict = verdict_without(elections);
+    const checkers::Verdict verdict = verdict_without(elections, plan_of_caveat(elections.caveat));
     const checkers::CaveatInfo* cause = verdict.find("group.offsets-survive")->caveat;
     EXPECT_EQ(cause, checkers::find_caveat(elections.caveat));
 }
@@ -275,7 +276,7 @@ TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_no_poll_shows_the_electi
 /// broker-2 has all records, but it leaves the ELR when it registers after its crash.
 TEST(CaveatsFromOutside, explain_the_loss_of_a_last_known_leader) {
     const std::vector<std::string> settings{
-        R"(topic=[{name="t",assignment=[[1,2,3]],config={"min.insync.replicas"=2}}])",
+        R"(topic=[{name="t",assignment=[[2,1,3]],config={"min.insync.replicas"=2}}])",
         R"(producer=[{topic="t",rate=5}])",
         "consumer=[]",
         R"(cluster={disk={nothing_survives="100%",everything_survives="0%"}})",
@@ -285,6 +286,11 @@ TEST(CaveatsFromOutside, explain_the_loss_of_a_last_known_leader) {
     const Scenario scenario = read_library_file("leader_crash", settings);
     Plan plan = plan_of(scenario, scenario.seed);
     EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "all-replicas-lose-data"));
+    const Withheld short_lead{"all-replicas-lose-data", [](const sim::Event& event) {
+                                  const auto* polled = event.as<model::PartitionChanged>();
+                                  return polled && polled->leader == 1 && !polled->elr.empty();
+                              }};
+    EXPECT_TRUE(names_caveat(verdict_without(short_lead, plan), short_lead.caveat));
     // This controller elects broker-1 while broker-2 is still down.
     plan.cluster.bug = model::PlantedBug::kElrForgetsMembers;
     const checkers::Verdict verdict = run(plan, {.sees_nodes = false}).verdict;

@@ -70,14 +70,15 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
             "--runs 0 requires --emit-scenario, and cannot be used with --fail-on, --deny or "
             "--junit");
     }
-    audit::AuditOptions options{.seed = hunt.seed,
-                                .runs = hunt.limits.runs,
-                                .budget_seconds = hunt.limits.budget_seconds,
-                                .workers = hunt.workers,
-                                .folder = settings.out,
-                                .program = "/proc/self/exe",
-                                .command = "assize audit",
-                                .policy = {.named = settings.caveats}};
+    audit::AuditOptions options{
+        .seed = hunt.seed,
+        .runs = hunt.limits.runs,
+        .budget_seconds = hunt.limits.budget_seconds,
+        .workers = hunt.workers,
+        .folder = settings.out,
+        .program = "/proc/self/exe",
+        .command = "assize audit",
+        .policy = {.named = settings.caveats, .has_operation = settings.operation.has_steps()}};
     for (const std::string& id : settings.caveats.denied) {
         const checkers::CaveatInfo* caveat = checkers::find_caveat(id);
         if (caveat && caveat->kind != checkers::CaveatKind::kKafkaBug)
@@ -141,15 +142,17 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
                           const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
     const audit::AuditResult before = result_before_runs(deployment, cluster, options.policy);
-    // Write the result files before the runs start. The files then exist even if the audit is
-    // killed, and an invalid path is reported before the long simulation.
-    auto written = write_audit(before, options.folder, junit);
-    if (!written && !os::is_out_of_space(written.error()))
-        return print_error(ExitCode::kCannotWrite, written.error());
-
     const std::string page = options.folder / "audit.html";
     if (before.has_steps() && !before.rows.empty() && !common.quiet && !common.json)
         print_exact_answer(before, page);
+    // Write the result files before the runs start. The files then exist even if the audit is
+    // killed, and an invalid path is reported before the long simulation.
+    sim::Result<void, std::string> written;
+    if (!before.has_steps() || !before.rows.empty())
+        written = write_audit(before, options.folder, junit);
+    if (!written && !os::is_out_of_space(written.error()))
+        return print_error(ExitCode::kCannotWrite, written.error());
+
     std::optional<ProgressLine> progress(std::in_place, common, "auditing");
     options.interrupted = InterruptGuard::is_interrupt_requested;
     options.on_progress = [&](const std::string& step, std::size_t runs) {

@@ -183,6 +183,7 @@ struct AuditPolicy {
     /// The impacts that --fail-on names. They fail the audit, unless they are beyond replication.
     std::set<Impact> fail_on = {};
     checkers::CaveatPolicy named = {};  // The arguments of --allow and --deny.
+    bool has_operation = false;         // If true, only its own name accepts a kind of risk.
 
     bool allows(Impact impact) const;
     bool allows(Risk::Kind risk) const;
@@ -197,7 +198,7 @@ struct AuditedOperation {
     ClusterState before;
     Operation operation;
     Steps answer = steps_of(operation, before);
-    RestartOrder order = restart_order_of(operation, answer.after);
+    RestartOrder order = restart_order_of(operation, answer);
 
     bool has_steps() const { return answer.steps.size() > 1; }
 };
@@ -207,7 +208,7 @@ struct Correction {
     std::string path;
     std::int64_t changed;  // See CorrectedMoves.
     std::string label;
-    std::string sentence;
+    std::string sentence;  // If the result is undecided, further sentences say why.
 };
 
 struct AuditResult {

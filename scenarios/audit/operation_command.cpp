@@ -78,7 +78,9 @@ sim::Result<void, std::string> add_correction(AuditResult& result, Deployment de
         options.clock = {};
     }
     const auto conclusion = wording::conclusion_of(TRY(run_audit(deployment, cluster, options)));
-    result.correction = {path, corrected->changed, conclusion.label, conclusion.sentence};
+    const bool is_open = conclusion.code == ExitCode::kUndecided;
+    result.correction = {path, corrected->changed, conclusion.label,
+                         conclusion.sentence + (is_open ? ". " + conclusion.detail : ".")};
     return {};
 }
 

@@ -28,7 +28,9 @@ struct PartitionState {
 struct ReportedState {
     struct Broker {
         std::optional<std::string> rack = std::nullopt;  // Empty if the broker has no rack.
-        std::optional<bool> is_running = std::nullopt;
+        std::optional<bool> is_running = std::nullopt;   // According to a list of brokers.
+        /// False if all its log directories have failed, which stops a broker.
+        std::optional<bool> has_log_directory = std::nullopt;
     };
     struct ReplicaSize {
         std::int32_t partition;

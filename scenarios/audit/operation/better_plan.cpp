@@ -35,6 +35,9 @@ public:
         unwanted_ = avoids_lag
                         ? without(without(partition.replicas, partition.adding), partition.isr)
                         : BrokerIds();
+        // A move that only takes back a running move never ends.
+        if (!partition.adding.empty())
+            std::ranges::copy(without(partition.removing, planned), std::back_inserter(unwanted_));
         BrokerIds replicas = planned;
         if (risks.contains(kFewerReplicas))
             replicas.resize(partition.replicas.size() - partition.adding.size(), kOpenPlace);
@@ -151,7 +154,8 @@ std::vector<BrokerTies> ties_of(const BrokerIds& ids, const ClusterState& state)
 
 }  // namespace
 
-RestartOrder restart_order_of(const Operation& operation, const ClusterState& state) {
+RestartOrder restart_order_of(const Operation& operation, const Steps& answer) {
+    const ClusterState& state = answer.after;
     RestartOrder order;
     if (operation.restarts.empty()) return order;
     std::set<std::int32_t> all;
@@ -181,6 +185,7 @@ RestartOrder restart_order_of(const Operation& operation, const ClusterState& st
         (round ? *round : order.rounds.emplace_back()).push_back(id);
     }
     sim::stable_sort(order.blocked, {}, [](const auto& each) { return each.first; });
+    if (!answer.questions.empty()) order.rounds.clear();
     for (BrokerIds& round : order.rounds) std::ranges::sort(round);
     sim::stable_sort(order.rounds, {}, [&](const BrokerIds& round) {
         return sim::contains(round, state.active_controller);

@@ -18,8 +18,8 @@ struct RestartOrder {
     std::vector<std::pair<std::int32_t, Risk>> blocked = {};
 };
 
-/// Orders the nodes that the operation restarts. `state` is the state after its other steps.
-RestartOrder restart_order_of(const Operation& operation, const ClusterState& state);
+/// Orders the nodes that the operation restarts. There are no rounds while `answer` has a question.
+RestartOrder restart_order_of(const Operation& operation, const Steps& answer);
 
 struct CorrectedMoves {
     std::vector<Operation::Move> moves;

@@ -19,24 +19,40 @@ namespace {
 /// Source: Partition.effectiveMinIsr.
 constexpr KafkaVersion kFirstWithLimitedMinIsr{3, 7};
 
-/// Returns the settings of a broker, or null if no input has them.
-const model::config::Settings* defaults_of_topics(const Deployment& deployment) {
-    const Node* broker = sim::find_where(deployment.nodes, &Node::is_broker);
-    return broker && deployment.has_known_defaults ? &broker->config : nullptr;
+bool has_broker_files(const Deployment& deployment) {
+    return deployment.has_known_defaults && std::ranges::any_of(deployment.nodes, &Node::is_broker);
 }
 
-std::optional<std::string> setting_of_topic(const Topic& topic, const std::string& key,
-                                            const model::config::Settings* defaults) {
-    if (const auto* own = sim::lookup(topic.config, key)) return *own;
-    if (!defaults) return std::nullopt;
-    return value_in(*defaults, model::config::Scope::kBroker, broker_key_for(topic.name, key));
-}
+/// Finds the values that a setting of a topic has on the brokers, whose defaults may differ.
+class TopicSettings {
+public:
+    explicit TopicSettings(const Deployment& deployment) : deployment_(deployment) {}
+
+    /// Returns no value if no input has the setting.
+    std::set<std::string> values_of(const Topic& topic, const std::string& key) {
+        if (const auto* own = sim::lookup(topic.config, key)) return {*own};
+        const auto [known, is_new] =
+            defaults_.try_emplace(std::string(broker_key_for(topic.name, key)));
+        if (!is_new || !deployment_.has_known_defaults) return known->second;
+        for (const Node& node : deployment_.nodes) {
+            if (node.is_broker())
+                known->second.emplace(
+                    value_in(node.config, model::config::Scope::kBroker, known->first));
+        }
+        return known->second;
+    }
+
+private:
+    const Deployment& deployment_;
+    std::map<std::string, std::set<std::string>> defaults_;
+};
 
 void take_partitions(Deployment& deployment, ClusterState& state) {
     auto reported = std::exchange(deployment.state.partitions, {});
     std::map<std::string_view, const Topic*> sorted;
     for (const Topic& topic : deployment.topics) sorted[topic.name] = &topic;
-    const auto* defaults = defaults_of_topics(deployment);
+    TopicSettings settings(deployment);
+    bool has_several_minimums = false;
     for (const auto& [name, topic] : sorted) {
         auto* partitions = sim::lookup(reported, topic->name);
         if (!partitions) {
@@ -49,29 +65,39 @@ void take_partitions(Deployment& deployment, ClusterState& state) {
             state.partitions.push_back(
                 {std::move(each), static_cast<std::uint32_t>(state.topics.size())});
         }
-        const auto min_isr = setting_of_topic(*topic, "min.insync.replicas", defaults);
+        const auto minimums = settings.values_of(*topic, "min.insync.replicas");
+        has_several_minimums |= minimums.size() > 1;
+        std::optional<std::int32_t> min_isr;
+        for (const std::string& text : minimums)
+            min_isr =
+                std::max(min_isr.value_or(0), static_cast<std::int32_t>(whole_number_in(text)));
         state.topics.push_back(
             {.name = topic->name,
-             .min_isr = min_isr.transform([](const std::string& text) {
-                 return static_cast<std::int32_t>(whole_number_in(text));
-             }),
+             .min_isr = min_isr,
              .is_unclean =
-                 setting_of_topic(*topic, "unclean.leader.election.enable", defaults) == "true",
+                 settings.values_of(*topic, "unclean.leader.election.enable").contains("true"),
              .first_partition =
                  static_cast<std::uint32_t>(state.partitions.size() - partitions->size()),
              .partitions = static_cast<std::uint32_t>(partitions->size())});
     }
+    if (has_several_minimums)
+        state.assumed.emplace_back(
+            "The brokers differ in min.insync.replicas, so the largest value counts.");
 }
 
 /// A new replica copies the log of the leader, so only that size counts.
 void take_sizes(ReportedState& reported, ClusterState& state) {
     for (const auto& [topic, sizes] : std::exchange(reported.sizes, {})) {
         const auto first = state.find_partition(topic, 0);
-        if (!first && !std::ranges::binary_search(state.topics_without_state, topic))
+        const std::uint32_t count =
+            first ? state.topics[state.partitions[*first].topic].partitions : 0;
+        const auto is_unknown = [&](const ReportedState::ReplicaSize& each) {
+            return static_cast<std::uint32_t>(each.partition) >= count;
+        };
+        if (std::ranges::any_of(sizes, is_unknown) &&
+            !std::ranges::binary_search(state.topics_without_state, topic))
             state.topics_without_state.insert(
                 std::ranges::lower_bound(state.topics_without_state, topic), topic);
-        if (!first) continue;
-        const std::uint32_t count = state.topics[state.partitions[*first].topic].partitions;
         for (const ReportedState::ReplicaSize& each : sizes) {
             const auto number = static_cast<std::uint32_t>(each.partition);
             if (number < count && state.partitions[*first + number].leader == each.broker)
@@ -94,16 +120,20 @@ void add_brokers(const Deployment& deployment, ClusterState& state) {
     }
     for (const auto& [id, broker] : reported.brokers) {
         // --racks may also give the rack of a node that is only a controller.
-        const bool is_broker =
-            state.nodes.contains(id) || broker.is_running || !reported.voters.contains(id);
+        const bool is_broker = state.nodes.contains(id) || broker.is_running ||
+                               broker.has_log_directory || !reported.voters.contains(id);
         state.nodes[id].is_broker = is_broker;
         if (broker.rack) state.nodes[id].rack = broker.rack;
     }
     BrokerIds silent, unseen;
     for (auto& [id, node] : state.nodes) {
-        const auto is_running = sim::value_or_empty(reported.brokers, id).is_running;
-        if (!node.is_broker || is_running || reported.lists_all_running_brokers) {
-            node.is_running = is_running.value_or(!node.is_broker);
+        const ReportedState::Broker& broker = sim::value_or_empty(reported.brokers, id);
+        if (!node.is_broker) continue;
+        // The sizes may be much older than the list of brokers.
+        if (reported.lists_all_running_brokers) {
+            node.is_running = broker.is_running == true && broker.has_log_directory != false;
+        } else if (broker.has_log_directory) {
+            node.is_running = *broker.has_log_directory;
         } else if (!is_in_some_isr.contains(id)) {
             unseen.push_back(id);
         } else if (!is_in_some_isr[id]) {
@@ -138,12 +168,13 @@ void drop_stopped_brokers_from_isrs(ClusterState& state) {
     }
     if (has_dropped)
         state.assumed.emplace_back(
-            "A broker that is not listed as running is down, even if it is in an ISR.");
+            "A broker that is not listed as running, or whose log directories have all failed, is "
+            "down even if it is in an ISR.");
 }
 
 /// If the inputs describe brokers and none of them has a rack, the others have none either.
 void settle_missing_racks(const Deployment& deployment, ClusterState& state) {
-    bool is_described = defaults_of_topics(deployment) && !deployment.has_assumed_racks &&
+    bool is_described = has_broker_files(deployment) && !deployment.has_assumed_racks &&
                         std::ranges::none_of(deployment.nodes, [](const Node& each) {
                             return each.rack.has_value();
                         });
@@ -163,13 +194,18 @@ void add_voters(const Deployment& deployment, ClusterState& state) {
             "The quorum has none of the brokers as an observer, so it belongs to another cluster.");
         return;
     }
-    const bool has_roles = defaults_of_topics(deployment) != nullptr;
+    const bool has_roles = has_broker_files(deployment);
     if (voters.empty() && has_roles && deployment.has_only_combined_nodes() &&
         deployment.nodes.size() == state.nodes.size()) {
         for (const auto& [id, node] : state.nodes) voters[id] = std::nullopt;
     }
+    // The file of one broker does not show the roles of the others.
+    const auto is_only_broker = [&](const auto& each) {
+        const Node* node = sim::find_by(deployment.nodes, each.first, &Node::id);
+        return node && !node->is_controller() && node->given_id.value_or(node->id) == node->id;
+    };
     state.knows_voters = !voters.empty() || deployment.zookeepers > 0 ||
-                         (has_roles && std::ranges::none_of(deployment.nodes, &Node::is_combined));
+                         (has_roles && std::ranges::all_of(state.nodes, is_only_broker));
     for (const auto& [id, is_in_sync] : voters) {
         ClusterState::Node& node = state.nodes.try_emplace(id, false).first->second;
         // The controller of a running broker can be behind.

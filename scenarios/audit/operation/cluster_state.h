@@ -38,7 +38,7 @@ struct ClusterState {
     std::vector<Partition> partitions = {};
     std::optional<std::int32_t> active_controller = std::nullopt;
     bool knows_voters = false;  // True if it is known which brokers are voters.
-    /// The topics that an input names, but whose partitions no input describes.
+    /// The topics that an input names, with a partition that no input describes.
     std::vector<std::string> topics_without_state = {};
     std::optional<KafkaVersion> release = std::nullopt;
     bool has_zookeeper = false;

@@ -248,6 +248,13 @@ sim::Result<Operation, std::vector<FileError>> read_operation(
         if (const auto added = add_restart(each, state, operation); !added)
             return wrong("--restart " + each, added.error());
     }
+    const BrokerIds unplaced = ids_of_nodes(state, [](const auto& node) { return !node.rack; });
+    const auto is_rack = [](const std::string& each) { return each.starts_with("rack:"); };
+    if (!unplaced.empty() && std::ranges::any_of(options.restarts, is_rack)) {
+        state.assumed.push_back(fmt::format(
+            "A controller does not restart with a rack unless --racks puts it there: {}.",
+            fmt::join(unplaced, ", ")));
+    }
     return operation;
 }
 

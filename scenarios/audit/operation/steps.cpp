@@ -103,7 +103,9 @@ public:
         sim::stable_sort(result_.groups, {},
                          [](const PlacementGroup& each) { return each.members[0].step; });
         if (has_stops && !state_.topics_without_state.empty()) {
-            ask(fmt::format("Add the output of kafka-topics --describe for all topics, such as {}.",
+            ask(
+                fmt::format("Add the output of kafka-topics --describe for all partitions, such as "
+                            "those of {}.",
                             state_.topics_without_state.front()));
         }
         return std::move(result_);
@@ -124,6 +126,11 @@ private:
         return count_ids(replicas) - static_cast<std::int32_t>(most);
     }
 
+    BrokerIds stopped_among(BrokerIds ids) const {
+        std::erase_if(ids, [&](std::int32_t id) { return state_.nodes.at(id).is_running; });
+        return ids;
+    }
+
     bool has_unknown_rack(const BrokerIds& replicas) const {
         return std::ranges::any_of(replicas, [&](auto id) { return !state_.nodes.at(id).rack; });
     }
@@ -140,6 +147,8 @@ private:
             result_.steps.emplace_back(OperationStep{OperationStep::Kind::kNow}).risks;
         Risk quorum = quorum_without({}, state_, ClusterState::Node::Vote::kInSync);
         if (quorum.left < quorum.needed) risks.push_back(std::move(quorum));
+        std::vector<bool> is_moved(state_.partitions.size());
+        for (const Operation::Move& move : operation_.moves) is_moved[move.partition] = true;
         for (std::uint32_t index = 0; index < state_.partitions.size(); ++index) {
             const PartitionOfCluster& each = state_.partitions[index];
             const std::int32_t left = count_ids(each.isr);
@@ -150,6 +159,11 @@ private:
                                   : left < needed ? kBelowMinIsr
                                                   : kOneMoreFault;
                 risks.push_back({kind, index, without(each.replicas, each.isr), left, needed});
+            }
+            if (is_short && left > 0 && !state_.topics[each.topic].min_isr) has_unknown_min_isr();
+            if (!each.adding.empty() && each.leader && !is_moved[index]) {
+                BrokerIds awaited = stopped_among(each.adding);
+                if (!awaited.empty()) risks.push_back({kStuck, index, std::move(awaited), left});
             }
             if (!has_steps_ && is_in_one_rack(each.replicas))
                 risks.push_back({kOneRack, index, each.replicas});
@@ -247,8 +261,7 @@ private:
         } else if (!has_unknown_rack(target) && !has_unknown_rack(original)) {
             const std::int32_t left = count_outside_fullest_rack(target);
             const std::int32_t needed = state_.min_isr_of(state_.partitions[index], target.size());
-            if (target.size() >= original.size() && left < needed &&
-                count_outside_fullest_rack(original) >= needed)
+            if (left < needed && count_outside_fullest_rack(original) >= needed)
                 step().risks.push_back({Risk::Kind::kFewerRacks, index, target, left, needed});
         } else if (target.size() > 1) {
             ask("Give the rack of each broker with --racks, or pass the output of kafka-cluster "
@@ -262,8 +275,7 @@ private:
     bool add_risk_of_waiting(std::uint32_t index, const BrokerIds& target, const BrokerIds& joining,
                              const BrokerIds& leaving) {
         const PartitionOfCluster& partition = state_.partitions[index];
-        BrokerIds awaited = joining;
-        std::erase_if(awaited, [&](std::int32_t id) { return state_.nodes.at(id).is_running; });
+        BrokerIds awaited = stopped_among(joining);
         const BrokerIds behind = without(without(target, joining), partition.isr);
         const auto& release = state_.release;
         const bool has_old_rule = release >= KafkaVersion{3, 8} && release < KafkaVersion{4, 3};
@@ -271,6 +283,10 @@ private:
         if (awaits_all || has_old_rule) awaited = joined(awaited, behind);
         if (!behind.empty() && !awaits_all && (has_old_rule || !release))
             result_.bugs[kMoveWaitsForKeptReplica].push_back(index);
+        if (!behind.empty() && !awaits_all && !release) {
+            ask("Use --bootstrap-server or a file that names your release, because a move keeps a "
+                "replica that is not in sync.");
+        }
         const bool is_endless = !state_.has_zookeeper &&
                                 count_without(target, partition.replicas) == 0 &&
                                 count_without(partition.adding, target) > 0;
@@ -299,8 +315,9 @@ private:
             step().risks.push_back({Risk::Kind::kBelowMinIsr, index, without(after, isr_after),
                                     count_ids(isr_after), needed_after});
         } else if (was_writable && before < needed_during) {
-            step().risks.push_back({Risk::Kind::kBelowMinIsr, index, without(during, partition.isr),
-                                    before, needed_during});
+            step().risks.push_back({Risk::Kind::kBelowMinIsr, index,
+                                    without(partition.replicas, partition.isr), before,
+                                    needed_during, true});
         }
     }
 

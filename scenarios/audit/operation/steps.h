@@ -41,6 +41,7 @@ struct Risk {
     /// The number of replicas or voters that are left, and the number that there should be.
     std::int32_t left = 0;
     std::int32_t needed = 0;
+    bool ends_with_copy = false;  // True if the risk lasts only until the new replicas are in sync.
 
     std::string_view name() const { return kNames[static_cast<std::size_t>(kind)]; }
 };

@@ -45,10 +45,13 @@ void read_sizes_of_broker(JsonInput::Object broker, JsonInput& json, Reading& re
     if (number < 0 || number > INT32_MAX)
         return reading.errors.push_back(json.error_at(mark, "expected the id of a broker"));
     const auto id = static_cast<std::int32_t>(number);
-    reading.deployment.state.brokers[id].is_running = true;
+    std::int64_t directories = 0, failed = 0;
     for (JsonInput::Object directory : broker["logDirs"]) {
+        directories += 1;
+        failed += directory["error"].get_string().error() == simdjson::SUCCESS;
         if (reading.errors.empty()) read_sizes_of_directory(directory, id, json, reading);
     }
+    reading.deployment.state.brokers[id].has_log_directory = failed == 0 || failed < directories;
 }
 
 void read_log_dirs_of_file(const InputFile& file, Reading& reading) {

@@ -155,6 +155,8 @@ private:
         BrokerIds observers = ids("Observers:");
         drop(observers, state.isr);
         drop(state.replicas, observers);
+        // With ZooKeeper, a replica can stay in the ISR after a reassignment has removed it.
+        std::erase_if(state.isr, [&](auto id) { return !sim::contains(state.replicas, id); });
         // During a reassignment, the list has both the old and the new replicas.
         BrokerIds& replicas = topic_->assignment.emplace_back(state.replicas);
         drop(replicas, state.removing);
@@ -179,7 +181,7 @@ private:
                                        "expected 'Leader:' with a member of the ISR, or with none");
             }
         }
-        for (const BrokerIds* list : {&state.isr, &state.adding, &state.removing}) {
+        for (const BrokerIds* list : {&state.adding, &state.removing}) {
             const auto is_replica = [&](auto id) { return sim::contains(state.replicas, id); };
             if (!std::ranges::all_of(*list, is_replica))
                 return reading_.reject(file_.path, line_,

@@ -130,7 +130,7 @@ Phrases doubts_about(const AuditResult& result) {
 bool has_questions(const AuditResult& result) {
     const auto is_allowed = [&](Impact impact) { return result.policy.allows(impact); };
     return !result.deployment.questions.empty() && !result.policy.allows_unchecked() &&
-           !std::ranges::all_of(kAllImpacts, is_allowed);
+           (result.has_steps() || !std::ranges::all_of(kAllImpacts, is_allowed));
 }
 
 /// Returns true if one of doubts_about() is not accepted by --allow.

@@ -420,7 +420,8 @@ bool AuditPolicy::allows(Risk::Kind risk) const {
     constexpr Impact kImpacts[] = {kWriteOutage, kWriteOutage, kWriteOutage, kStuck,      kLost,
                                    kLost,        kLost,        kWriteOutage, kWriteOutage};
     const auto index = static_cast<std::size_t>(risk);
-    return named.allowed.contains(Risk::kNames[index]) || allows(kImpacts[index]);
+    return named.allowed.contains(Risk::kNames[index]) ||
+           (!has_operation && allows(kImpacts[index]));
 }
 
 bool AuditPolicy::fails(const Row& row, Impact impact) const {

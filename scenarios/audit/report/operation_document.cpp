@@ -143,7 +143,7 @@ void add_better_plan(Document& document, const AuditResult& result) {
     if (const auto& correction = result.correction) {
         document.heading("A corrected reassignment");
         document.paragraph(fmt::format(
-            "It changes or adds the {} of {}. With it, the result is {}: {}.",
+            "It changes or adds the {} of {}. With it, the result is {}: {}",
             correction->changed == 1 ? "move" : "moves", count_of(correction->changed, "partition"),
             correction->label, correction->sentence));
         document.code("Check it", "--reassign " + reports::for_shell(correction->path));
@@ -154,8 +154,8 @@ void add_better_plan(Document& document, const AuditResult& result) {
         rounds.push_back(fmt::format("--restart {}", fmt::join(round, ",")));
     if (!rounds.empty()) {
         document.paragraph(
-            "These restarts keep every partition writable that is writable now. The nodes of one "
-            "option may restart together. Wait until they are in sync before the next ones.");
+            "These restarts stop the writes of no partition. The nodes of one option may restart "
+            "together. Wait until they are in sync before the next ones.");
         document.code("", fmt::to_string(fmt::join(rounds, " ")));
     }
     std::vector<Document::Row> rows;

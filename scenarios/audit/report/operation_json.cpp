@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/audit/report/operation_report.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit::wording {
 
@@ -44,6 +45,8 @@ nlohmann::ordered_json json_of_step(const AuditResult& result, const OperationSt
 void add_operation_json(nlohmann::ordered_json& json, const AuditResult& result) {
     const AuditedOperation& operation = *result.operation;
     json["restart_order"] = operation.order.rounds;
+    json["cannot_restart"] = sim::collect<std::int32_t>(
+        operation.order.blocked, [](const auto& each) { return each.first; });
     json["corrected"] = nullptr;
     if (const auto& each = result.correction) {
         json["corrected"] = {

@@ -33,7 +33,8 @@ constexpr std::array<RiskPredicates, Risk::kNames.size()> kRiskPredicates{{
     {"is offline now", "are offline now", "goes offline", "go offline"},
     {"is below its minimum ISR now", "are below their minimum ISR now",
      "falls below its minimum ISR", "fall below their minimum ISR"},
-    {"", "", "never finishes its move", "never finish their moves"},
+    {"has a move that cannot end", "have moves that cannot end", "never finishes its move",
+     "never finish their moves"},
     {"", "", "stays on a removed broker", "stay on a removed broker"},
     {"", "", "ends with fewer replicas", "end with fewer replicas"},
     {"is in one rack", "are in one rack", "ends in one rack", "end in one rack"},
@@ -89,7 +90,8 @@ std::string risk_reason(const Risk& risk, const OperationStep& step, const Clust
         }
         case kBelowMinIsr:
         case kOneMoreFault:
-            return fmt::format("{}, and writes need {}{}", in_sync("replica"), risk.needed,
+            return fmt::format("{}, and writes need {}{}{}", in_sync("replica"), risk.needed,
+                               risk.ends_with_copy ? " as soon as the new replicas are added" : "",
                                missing_nodes_clause(risk, "broker"));
         case kStuck: return why_move_is_stuck(risk);
         case kLeftOnRemovedBroker:
@@ -143,8 +145,9 @@ std::string safe_operation_sentence(const AuditResult& result) {
     if (std::ranges::any_of(operation.answer.steps,
                             [](const OperationStep& each) { return !each.risks.empty(); }))
         return "The operation has no other risks than those that --allow accepts";
-    return fmt::format("No step of the operation was found to put one of the {} at risk",
-                       count_of(std::ssize(operation.before.partitions), "partition"));
+    const std::int64_t count = std::ssize(operation.before.partitions);
+    return fmt::format("No step of the operation was found to put {} at risk",
+                       count == 1 ? "the partition" : "one of the " + count_of(count, "partition"));
 }
 
 std::string state_text(const ClusterState& state) {
@@ -190,16 +193,16 @@ std::string group_text(const AuditedOperation& operation, const PlacementGroup& 
     for (const PlacementGroup::Member& each : group.members) is_member[each.partition] = true;
     const std::int64_t others = std::ranges::count(is_member, true) - 1;
     const auto down = std::ranges::count(replicas, Replica::Sync::kDown, &Replica::sync);
+    if (down > 0) changes.push_back(fmt::format("{} {} down", down, down == 1 ? "is" : "are"));
     const auto& min_isr = group.placement.min_isr;
     return fmt::format(
-        "{}{}: {} of {} in sync{}, min.insync.replicas{}{}; {}",
+        "{}{}: {} of {} in sync, min.insync.replicas{}{}; {}",
         operation.before.name_of(group.members.front().partition),
         others > 0 ? " and " + reports::grouped(others) + " more" : "",
         std::ranges::count(replicas, Replica::Sync::kInSync, &Replica::sync),
         count_of(std::ssize(replicas) -
                      std::ranges::count(replicas, Replica::Role::kJoins, &Replica::role),
                  "replica"),
-        down > 0 ? fmt::format(" ({} down)", down) : "",
         min_isr ? fmt::format("={}", *min_isr) : " unknown",
         group.placement.is_unclean ? ", unclean elections" : "", reports::listed(changes));
 }

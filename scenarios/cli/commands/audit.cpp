@@ -33,13 +33,22 @@ void add_audit(Command& command) {
         ->add_flag("--allow-commands", permissions().commands,
                    "Let --command-config name a command or a library, as for Kerberos")
         ->needs(servers);
-    add("--racks", options.racks, "The rack of each broker, such as 1:a,2:b,3:c", "LIST");
-    CLI::Option* reassign = add("--reassign", options.operation.reassign,
-                                "Check this JSON of kafka-reassign-partitions", "FILE");
+    // A value that is dropped or empty would leave a part of the operation unchecked.
+    const auto add_whole = [&](const char* name, std::string& value, const char* meaning,
+                               const char* type) {
+        return command.option(name, type, value, meaning)->check([](const std::string& text) {
+            return std::string(text.empty() ? "the value is empty" : "");
+        });
+    };
+    add_whole("--racks", options.racks, "The rack of each broker, such as 1:a,2:b,3:c", "LIST")
+        ->join(',');
+    CLI::Option* reassign = add_whole("--reassign", options.operation.reassign,
+                                      "Check this JSON of kafka-reassign-partitions", "FILE");
     add("--throttle", options.operation.throttle, "Its throttle, such as 50MB/s", "RATE")
         ->needs(reassign);
-    add("--remove", options.operation.remove, "Check that these brokers can then stop permanently",
-        "IDS");
+    add_whole("--remove", options.operation.remove,
+              "Check that these brokers can then stop permanently", "IDS")
+        ->join(',');
     command.repeatable("--restart", "all|IDS|rack:NAME", options.operation.restarts,
                        "Check that these brokers can then restart together, or all in turn");
     add("--budget", options.budget,

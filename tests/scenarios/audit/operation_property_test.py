@@ -175,8 +175,7 @@ def observed_in_move(case: Case, run: Simulation, topic: str) -> set[str]:
     least = min(case.topics[topic][0], len(target))
     could, can = (all(sum(case.racks[each] != rack for each in own) >= least
                       for rack in case.racks.values()) for own in (before["replicas"], target))
-    facts = {"fewer-racks": could and not can and len(racks) > 1 and
-             len(target) >= len(before["replicas"]),
+    facts = {"fewer-racks": could and not can and len(racks) > 1,
              "stuck": set(after["replicas"]) != set(target) or after["adding"],
              "fewer-replicas": len(target) < len(before["replicas"]),
              "one-rack": is_moved and len(target) > 1 and len(racks) == 1 and racks != {None},
@@ -208,7 +207,8 @@ def compare(seed: int) -> tuple[set, set]:
         options = [f"--{kind}={ids(nodes)}" for kind, nodes in case.steps if nodes]
         done = run_audit(PROGRAM, Path(name), case.files(run.state(0, PROBE_AFTER)), "--json",
                          "--allow=one-more-fault", *options, moves=case.moves)
-    assert done.returncode in (0, 1), (seed, done.stdout + done.stderr)
+    # The files name no release, which matters if a move keeps a replica that is not in sync.
+    assert done.returncode in (0, 1) or "names your release" in done.stdout, (seed, done.stdout + done.stderr)
     steps = json.loads(done.stdout)["operation"]
     predicted = {(number, *risk[1:]) for number, step in enumerate(steps)
                  for risk in risks_in({"operation": [step]})}

@@ -21,6 +21,7 @@ RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 EXACT = "--allow=one-more-fault"
 COMBINED = ("process.roles=broker,controller\nnode.id=1\n"
             "controller.quorum.voters=1@a:1,2@b:1,3@c:1\n")
+BROKER = "process.roles=broker\ncontroller.quorum.bootstrap.servers=a:1,b:1,c:1\n"
 ZOOKEEPER = "broker.id=1\nzookeeper.connect=a:2181,b:2181,c:2181\n"
 
 
@@ -72,7 +73,8 @@ class Restarts(OperationTest):
                          {(f"restart {each}", "below-min-isr", "t-0") for each in (1, 2)})
         self.assertIn("1 replica stays in sync, and writes need 2; broker 3 is down or behind",
                       self.text)
-        self.assertIn("2 nodes cannot restart now", self.text)
+        self.assertEqual(self.audit(VIOLATED, files, EXACT, "--restart=all")["cannot_restart"],
+                         [1, 2])
         self.audit(HELD, files, EXACT, "--restart=3,4")
 
     def test_an_eligible_replica_keeps_a_partition_online(self):
@@ -121,6 +123,24 @@ class Restarts(OperationTest):
         self.assertEqual(self.risks(cluster(sound(), down=[2]), "--restart=1"),
                          {("restart 1", "below-min-isr", "t-0")})
 
+    def test_old_sizes_do_not_show_that_a_broker_runs(self):
+        files = cluster(sound()) | {"sizes.txt": log_dirs(sound(), RACKS), "brokers.txt": endpoints(
+            {broker: rack for broker, rack in RACKS.items() if broker != 2})}
+        self.assertEqual(self.risks(files, "--restart=1"), {("restart 1", "below-min-isr", "t-0")})
+
+    def test_the_largest_minimum_of_the_brokers_counts(self):
+        files = cluster(sound(Partition([1, 2, 3], [1, 2]), min_isr=None))
+        for each in 1, 2:
+            files[f"{each}.properties"] = f"{BROKER}node.id={each}\nmin.insync.replicas={each}\n"
+        self.assertEqual(self.risks(files, "--restart=1"), {("restart 1", "below-min-isr", "t-0")})
+
+    def test_no_removed_broker_is_forgotten(self):
+        files = cluster(sound(Partition([1, 2, 3])))
+        self.assertEqual(self.risks(files, "--remove=1", "--remove=6"),
+                         {("remove 1,6", "left-on-removed-broker", "t-0")})
+        self.assertIn("empty", self.error(files, "--remove", "", code=USAGE))
+        self.error(files, "--reassign=a.json", moves={"t-0": [1, 2, 3]}, code=USAGE)
+
     def test_the_quorum_of_another_cluster_is_no_evidence(self):
         other = quorum([101, 102, 103, 77]).removesuffix("Follower\n") + "Observer\n"
         self.audit(UNDECIDED, cluster(sound()) | {"quorum.txt": other}, EXACT, "--restart=1")
@@ -134,6 +154,7 @@ class Moves(OperationTest):
         moves = {"t-0": [1, 2, 6], "t-1": [1, 2], "t-2": [1, 2, 6], "t-4": [1, 4]}
         result = self.audit(VIOLATED, files, EXACT, "--remove=3", moves=moves)
         self.assertEqual(risks_in(result), {("reassign", "fewer-replicas", "t-1"),
+                                            ("reassign", "fewer-racks", "t-1"),
                                             ("reassign", "one-rack", "t-4"),
                                             ("remove 3", "left-on-removed-broker", "t-3")})
         self.assertEqual((result["corrected"]["changed"], result["corrected"]["label"]),
@@ -153,9 +174,28 @@ class Moves(OperationTest):
         self.audit(HELD, cluster(sound(min_isr=1)), EXACT, moves=moves)
 
     def test_allow_accepts_one_kind(self):
-        moves = {"t-0": [1, 2]}
-        self.audit(HELD, cluster(sound()), EXACT, "--allow=fewer-replicas", moves=moves)
-        self.audit(VIOLATED, cluster(sound()), EXACT, "--allow=one-rack", moves=moves)
+        files, moves = cluster(sound(min_isr=1)), {"t-0": [1, 2]}
+        self.audit(HELD, files, EXACT, "--allow=fewer-replicas", moves=moves)
+        self.audit(VIOLATED, files, EXACT, "--allow=one-rack,lost,skipped,torn,wrong,stuck",
+                   moves=moves)
+        self.audit(VIOLATED, cluster(sound(Partition([1, 2, 3, 4]))), EXACT,
+                   "--allow=fewer-replicas", moves={"t-0": [1, 2, 4]})
+
+    def test_a_running_move_to_a_broker_that_is_down_is_stuck_now(self):
+        topics = sound(Partition([1, 2, 6, 3], [1, 2, 3], adding=[6], removing=[3]))
+        self.assertEqual(self.risks(cluster(topics, down=[6]), "--restart=4"),
+                         {("now", "stuck", "t-0")})
+
+    def test_a_correction_does_not_take_back_a_running_move(self):
+        topics = sound(Partition([1, 2, 6, 3], [1, 2, 3], adding=[6], removing=[3]))
+        files = cluster(topics) | {"brokers.txt": endpoints(RACKS | {7: "c"})}
+        result = self.audit(VIOLATED, files, EXACT, "--remove=6")
+        self.assertEqual(result["corrected"]["label"], "PASSED")
+
+    def test_a_broker_without_a_working_directory_is_down(self):
+        sizes = log_dirs(sound(), [6]).replace("null", '"KafkaStorageException"')
+        self.assertIn(("reassign", "stuck", "t-0"),
+                      self.risks(cluster(sound()) | {"sizes.txt": sizes}, moves={"t-0": [1, 2, 6]}))
 
     def test_a_move_to_a_broker_that_is_down_never_ends(self):
         self.assertEqual(self.risks(cluster(sound(Partition([1, 2, 3])), down=[6]), "--remove=3",
@@ -166,11 +206,12 @@ class Moves(OperationTest):
     def test_a_new_replica_raises_the_minimum_of_a_single_replica(self):
         self.assertEqual(self.risks(cluster(sound(Partition([1]))), moves={"t-0": [2]}),
                          {("reassign", "below-min-isr", "t-0")})
+        self.assertNotIn("down or behind", self.text)
 
     def test_whether_a_move_waits_for_a_kept_replica_depends_on_the_release(self):
         files = cluster(sound(Partition([1, 2, 3], [1, 2])))
         moves = {"t-0": [4, 2, 3]}
-        result = self.audit(HELD, files, EXACT, moves=moves)
+        result = self.audit(UNDECIDED, files, EXACT, moves=moves)
         self.assertRegex(result["warnings"][0], r"^KAFKA-19975 \(t-0\)")
         del files["quorum.txt"]
         self.assertEqual(self.risks(files | {"server.properties": ZOOKEEPER}, moves=moves),
@@ -206,12 +247,23 @@ class Unknowns(OperationTest):
             self.assertIn(words, self.audit(UNDECIDED, files, EXACT, option)["questions"][0])
         result = self.audit(UNDECIDED, cluster(sound(min_isr=None)), EXACT, "--restart=1")
         self.assertIn("min.insync.replicas", result["questions"][0])
+        self.assertEqual(result["restart_order"], [])
 
-    def test_the_sizes_show_that_a_topic_is_missing(self):
-        sizes = log_dirs(sound() | {"other": (1, [Partition([1])])}, RACKS)
-        result = self.audit(UNDECIDED, cluster(sound()) | {"sizes.txt": sizes}, EXACT,
-                            "--restart=1")
-        self.assertIn("such as other", result["questions"][0])
+    def test_a_short_partition_may_be_below_an_unknown_minimum_now(self):
+        self.audit(UNDECIDED, cluster(sound(Partition([1, 2, 3], [1]), min_isr=None)), EXACT,
+                   "--restart=4")
+
+    def test_the_file_of_one_broker_does_not_show_who_votes(self):
+        files = cluster(sound()) | {"a.properties": BROKER + "node.id=4\n"}
+        del files["quorum.txt"]
+        self.audit(UNDECIDED, files, EXACT, "--restart=1")
+
+    def test_the_sizes_show_that_a_partition_is_missing(self):
+        for name in "other", "t":
+            sizes = log_dirs(sound() | {name: (1, [Partition([1])] * 3)}, RACKS)
+            result = self.audit(UNDECIDED, cluster(sound()) | {"sizes.txt": sizes}, EXACT,
+                                "--restart=1")
+            self.assertIn(f"such as those of {name}.", result["questions"][0])
 
     def test_racks_and_brokers_name_a_new_broker(self):
         files = {"topics.txt": described(sound(Partition([1, 2, 3])))}
@@ -338,6 +390,13 @@ class InScenarios(OperationTest):
     def test_a_weaker_partition_is_named(self):
         self.assertIn("leaves t-0 weaker, with 2 replicas instead of 3",
                       self.run_scenario('for = "5s"', [1, 2])[1])
+
+    def test_a_move_that_is_replaced_or_rejected_does_not_end(self):
+        again = 'reassign = { partition = "t-1", replicas = [1, 2, 3] }'
+        text = self.run_scenario(f'for = "15s"\n[[fault]]\nat = "4s"\n{again}', [1, 2, 4])[1]
+        self.assertNotIn("2 partitions ends", text)
+        text = self.run_scenario('[[fault]]\nat = "0s"\ndelete_topic = "t"', [1, 2, 4])[1]
+        self.assertIn("its request failed with UNKNOWN_TOPIC_OR_PARTITION", text)
 
     def test_a_move_that_waits_for_a_dead_broker_is_stuck(self):
         code, text = self.run_scenario("", [1, 2, 4])

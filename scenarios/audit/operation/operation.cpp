@@ -232,7 +232,7 @@ sim::Result<Operation, std::vector<FileError>> read_operation(
         return sim::Failure(std::vector<FileError>{{.path = option, .message = why}});
     };
     if (options.has_steps() && state.partitions.empty()) {
-        return wrong("",
+        return wrong(options.reassign,
                      "an operation needs the state of the partitions; pass the output of "
                      "kafka-topics --describe, or use --bootstrap-server");
     }

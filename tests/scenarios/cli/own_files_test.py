@@ -23,7 +23,7 @@ USAGE, CANNOT_WRITE = 64, 74
 BROKER = "node.id=1\nprocess.roles=broker,controller\n"
 
 # Each other option that takes a FILE or a DIR is an output.
-INPUT_OPTIONS = {"--broker-config", "--command-config", "--contract"}
+INPUT_OPTIONS = {"--broker-config", "--command-config", "--contract", "--reassign"}
 # The arguments of each command, the first of which is its input.
 ARGUMENTS = {
     "audit": ["server.properties", "--runs=1"],

@@ -207,10 +207,11 @@ private:
                 moving.insert(partition);
             } else if (moving.erase(partition) > 0 && moving.empty()) {
                 const std::int64_t count = std::ranges::count(padded, ' ') - 1;
-                return add(Kind::kOperation, each,
-                           fmt::format("The reassignment of {} ends after {}.",
-                                       count == 1 ? names : count_of(count, "partition"),
-                                       short_duration(log_[each].at - log_[fault.began].at)));
+                add(Kind::kOperation, each,
+                    fmt::format("The reassignment of {} ends after {}.",
+                                count == 1 ? names : count_of(count, "partition"),
+                                short_duration(log_[each].at - log_[fault.began].at)));
+                return;
             }
         }
     }

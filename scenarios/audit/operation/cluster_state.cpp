@@ -92,7 +92,7 @@ void take_sizes(ReportedState& reported, ClusterState& state) {
         const std::uint32_t count =
             first ? state.topics[state.partitions[*first].topic].partitions : 0;
         const auto is_unknown = [&](const ReportedState::ReplicaSize& each) {
-            return static_cast<std::uint32_t>(each.partition) >= count;
+            return std::cmp_greater_equal(each.partition, count);
         };
         if (std::ranges::any_of(sizes, is_unknown) &&
             !std::ranges::binary_search(state.topics_without_state, topic))
@@ -225,7 +225,8 @@ std::string ClusterState::name_of(std::uint32_t partition) const {
 std::optional<std::uint32_t> ClusterState::find_partition(std::string_view topic,
                                                           std::int64_t number) const {
     const auto found = std::ranges::lower_bound(topics, topic, {}, &Topic::name);
-    if (found == topics.end() || found->name != topic || number < 0 || number >= found->partitions)
+    if (found == topics.end() || found->name != topic || number < 0 ||
+        std::cmp_greater_equal(number, found->partitions))
         return std::nullopt;
     return found->first_partition + number;
 }

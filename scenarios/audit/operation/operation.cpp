@@ -56,10 +56,10 @@ public:
         const auto visit = [&](JsonInput::Object root) {
             for (auto member : root) {
                 const std::string_view key = member.unescaped_key();
-                if (key == "version" && std::int64_t(member.value()) != 1)
+                if (key == "version" && static_cast<std::int64_t>(member.value()) != 1)
                     reject(json.mark(), "expected the version 1");
                 if (key != "partitions") continue;
-                for (JsonInput::Object entry : member.value()) {
+                for (const JsonInput::Object entry : member.value()) {
                     const char* mark = json.mark();
                     if (const auto added = add_move(entry); !added) reject(mark, added.error());
                 }
@@ -116,7 +116,7 @@ private:
                                topic, number,
                                state_.topics[state_.partitions[*first].topic].partitions - 1);
         }
-        const std::string text = fmt::format("no input describes the topic '{}'", topic);
+        std::string text = fmt::format("no input describes the topic '{}'", topic);
         if (errors_.size() == kMaxErrorsOfMoves) return text;
         // A suggestion compares all names, so it is made only once for each topic.
         const auto said = said_.lower_bound(text);
@@ -160,7 +160,7 @@ sim::Result<BrokerIds, std::string> nodes_in_rack(const std::string& rack,
         return sim::Failure(fmt::format(
             "the rack of broker {} is unknown; give all racks with --racks", unknown[0]));
     }
-    const BrokerIds ids =
+    BrokerIds ids =
         ids_of_nodes(state, [&](const ClusterState::Node& node) { return node.rack == rack; });
     if (!ids.empty() && !rack.empty()) return ids;
     std::set<std::string> racks;

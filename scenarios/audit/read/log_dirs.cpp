@@ -27,12 +27,13 @@ void read_sizes_of_directory(JsonInput::Object directory, std::int32_t broker, J
         const char* mark = json.mark();
         const std::string_view name = replica["partition"];
         const std::int64_t bytes = replica["size"];
-        if (bool(replica["isFuture"])) continue;
+        if (static_cast<bool>(replica["isFuture"])) continue;
         const std::size_t dash = name.rfind('-');
         const auto number = sim::parse_number<std::int32_t>(name.substr(dash + 1));
         if (dash == name.npos || !number || bytes < 0 || bytes > std::int64_t{1} << 50) {
-            return reading.errors.push_back(
+            reading.errors.push_back(
                 json.error_at(mark, "expected a partition such as orders-0, and its size"));
+            return;
         }
         sim::entry_named(reading.deployment.state.sizes, name.substr(0, dash))
             .push_back({*number, broker, bytes});
@@ -42,8 +43,10 @@ void read_sizes_of_directory(JsonInput::Object directory, std::int32_t broker, J
 void read_sizes_of_broker(JsonInput::Object broker, JsonInput& json, Reading& reading) {
     const char* mark = json.mark();
     const std::int64_t number = broker["broker"];
-    if (number < 0 || number > INT32_MAX)
-        return reading.errors.push_back(json.error_at(mark, "expected the id of a broker"));
+    if (number < 0 || number > INT32_MAX) {
+        reading.errors.push_back(json.error_at(mark, "expected the id of a broker"));
+        return;
+    }
     const auto id = static_cast<std::int32_t>(number);
     std::int64_t directories = 0, failed = 0;
     for (JsonInput::Object directory : broker["logDirs"]) {
@@ -70,7 +73,7 @@ void read_log_dirs_of_file(const InputFile& file, Reading& reading) {
         for (auto member : root) {
             if (std::string_view(member.unescaped_key()) != "brokers") continue;
             has_brokers = true;
-            for (JsonInput::Object broker : member.value())
+            for (const JsonInput::Object broker : member.value())
                 read_sizes_of_broker(broker, json, reading);
         }
     });

@@ -58,8 +58,10 @@ void read_broker_lists(const std::vector<InputFile>& files, Reading& reading) {
         const auto heading = find_heading(file, kEndpointsHeading);
         if (!heading) continue;
         for_each_table_row(file, *heading, [&](const std::string& text, int line) {
-            if (RE2::FullMatch(text, kEndpoint, &id, &rack, &unfenced))
-                return add(!unfenced.empty(), line);
+            if (RE2::FullMatch(text, kEndpoint, &id, &rack, &unfenced)) {
+                add(!unfenced.empty(), line);
+                return;
+            }
             reading.reject(file.path, line,
                            "expected the id, the host, the port, the rack and the state of a "
                            "broker, and the endpoint type 'broker'");
@@ -86,9 +88,10 @@ void read_quorum_replication(const InputFile& file, std::size_t heading, Reading
         std::string ago, role;
         if (!RE2::FullMatch(text, kReplica, &id, &time, &ago, &role) || time < -1 ||
             (role == "Leader") == now.has_value()) {
-            return reading.reject(file.path, line,
-                                  "expected the leader, and then followers and observers, each "
-                                  "with its LastCaughtUpTimestamp and its Status");
+            reading.reject(file.path, line,
+                           "expected the leader, and then followers and observers, each "
+                           "with its LastCaughtUpTimestamp and its Status");
+            return;
         }
         const std::int64_t caught_up = ago.empty() ? time : -time;
         if (!now) state.active_controller = id;

@@ -89,7 +89,7 @@ EffectResult effect_of_reassignment(const fault::Reassign& plan, const FaultTool
     for (const fault::Move& each : plan.all_moves()) {
         const auto partition = TRY(partition_named(each.partition));
         auto& replicas = moves[partition].emplace();
-        for (const std::int32_t id : each.replicas) replicas.push_back(model::BrokerId(id));
+        for (const std::int32_t id : each.replicas) replicas.emplace_back(id);
     }
     Effect effect{
         .what = description_of_moves(plan.all_moves()),

@@ -208,7 +208,8 @@ def compare(seed: int) -> tuple[set, set]:
         done = run_audit(PROGRAM, Path(name), case.files(run.state(0, PROBE_AFTER)), "--json",
                          "--allow=one-more-fault", *options, moves=case.moves)
     # The files name no release, which matters if a move keeps a replica that is not in sync.
-    assert done.returncode in (0, 1) or "names your release" in done.stdout, (seed, done.stdout + done.stderr)
+    is_decided = done.returncode in (0, 1) or "names your release" in done.stdout
+    assert is_decided, (seed, done.stdout + done.stderr)
     steps = json.loads(done.stdout)["operation"]
     predicted = {(number, *risk[1:]) for number, step in enumerate(steps)
                  for risk in risks_in({"operation": [step]})}

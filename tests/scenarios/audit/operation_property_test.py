@@ -175,7 +175,7 @@ def observed_in_move(case: Case, run: Simulation, topic: str) -> set[str]:
     least = min(case.topics[topic][0], len(target))
     could, can = (all(sum(case.racks[each] != rack for each in own) >= least
                       for rack in case.racks.values()) for own in (before["replicas"], target))
-    facts = {"fewer-racks": could and not can and len(racks) > 1,
+    facts = {"fewer-racks": could and not can and (len(racks) > 1 or len(target) == 1),
              "stuck": set(after["replicas"]) != set(target) or after["adding"],
              "fewer-replicas": len(target) < len(before["replicas"]),
              "one-rack": is_moved and len(target) > 1 and len(racks) == 1 and racks != {None},

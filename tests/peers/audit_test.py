@@ -96,7 +96,8 @@ class RealKafka(ServeTest):
         for port in ports[1:]:
             self.tool(TOPICS, "--list", "--bootstrap-server", f"127.0.0.1:{port}")
         server = f"127.0.0.1:{ports[1]}"
-        topics = {"orders": (2, "1:2:3,1:2:4,1:3:4,2:3:4"), "clicks": (1, "2,2:3,2:1,3:1")}
+        topics = {"orders": (2, "1:2:3,1:2:4,1:3:4,2:3:4"), "clicks": (1, "2:3,2:1,3:1,4:2"),
+                  "views": (1, "2,1,4,1")}
         for name, (min_isr, replicas) in topics.items():
             self.tool(TOPICS, "--bootstrap-server", server, "--create", "--topic", name,
                       "--replica-assignment", replicas, f"--config=min.insync.replicas={min_isr}")
@@ -118,7 +119,7 @@ class RealKafka(ServeTest):
         others[1].write_text(self.tool("org.apache.kafka.tools.MetadataQuorumCommand",
                                        "--bootstrap-server", server, "describe", "--status"))
         move = self.folder / "move.json"
-        move.write_text('{"partitions": [{"topic": "clicks", "partition": 0, "replicas": [4]}]}')
+        move.write_text('{"partitions": [{"topic": "views", "partition": 0, "replicas": [4]}]}')
         sources = ["--bootstrap-server", server], files, files[:2] + others
         results = [[audit(self.folder / "out", *source, option, "--allow=one-more-fault")
                     for option in ("--restart=2", f"--reassign={move}", "--remove=3")]
@@ -136,7 +137,7 @@ class RealKafka(ServeTest):
         predicted = {each["partition"]: each["kind"] for each in restart["operation"][1]["risks"]}
         self.assertEqual(predicted,
                          {"orders-0": "below-min-isr", "orders-3": "below-min-isr",
-                          "clicks-0": "offline", "clicks-1": "offline"})
+                          "clicks-0": "offline", "views-0": "offline"})
         self.assertEqual({each for each in partitions if self.rejects_writes(server, each)},
                          set(predicted))
 

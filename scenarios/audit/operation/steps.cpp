@@ -218,13 +218,19 @@ private:
             partition.replicas = target;
             return;
         }
+        add_risks_of_target(index, original, target);
+        // With ZooKeeper, Kafka rejects such a move. Source: KafkaController.validateReplicas.
+        if (BrokerIds stopped = stopped_among(joining); state_.has_zookeeper && !stopped.empty()) {
+            step().risks.push_back(
+                {Risk::Kind::kStuck, index, std::move(stopped), count_ids(partition.isr)});
+            return;
+        }
         const BrokerIds during = joined(target, leaving);
         add_to_group(index, during, [&](std::int32_t id) {
             return sim::contains(joining, id)   ? ReplicaRole::kJoins
                    : sim::contains(leaving, id) ? ReplicaRole::kLeaves
                                                 : ReplicaRole::kStays;
         });
-        add_risks_of_target(index, original, target);
         const bool is_stuck = add_risk_of_waiting(index, target, joining, leaving);
         BrokerIds isr = partition.isr;
         for (const std::int32_t id : joining) {
@@ -238,7 +244,7 @@ private:
         add_risk_of_small_isr(index, during, is_stuck ? during : target, isr);
         if (!is_stuck) add_bugs_of_removal(index, leaving, isr, target);
         partition.adding = is_stuck ? without(joining, isr) : BrokerIds();
-        partition.removing = is_stuck ? leaving : BrokerIds();
+        partition.removing.clear();  // A move that is stuck removes no replica in a later step.
         partition.replicas = is_stuck ? during : target;
         set_isr(partition, std::move(isr));
     }

@@ -56,7 +56,7 @@ std::string why_move_is_stuck(const Risk& risk) {
     if (risk.left == 0) return "its move cannot end, because it has no leader";
     if (risk.nodes.empty())
         return "its move cannot end, because it replaces a move that is running";
-    return fmt::format("its move waits for {}, which {} down or behind",
+    return fmt::format("its move needs {}, which {} down or behind",
                        nodes_text(risk.nodes, "broker"), risk.nodes.size() == 1 ? "is" : "are");
 }
 

@@ -190,7 +190,8 @@ def observed_in_stop(run: Simulation, step: int, kind: str, nodes: list[int], to
     before, during = run.state(step - 1, PROBE_AFTER)[topic], run.state(step, PROBE_DURING)[topic]
     kinds = set()
     if before["leader"] is not None and set(nodes) & set(before["isr"]):
-        if during["leader"] is None:
+        # If all brokers are down, no ZooKeeper controller records that the leader has gone.
+        if during["leader"] in (None, *nodes):
             kinds.add("offline")
         elif not run.is_writable(topic, step, PROBE_DURING):
             kinds.add("below-min-isr")

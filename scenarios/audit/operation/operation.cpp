@@ -138,9 +138,7 @@ private:
         }
         if (node) return sim::Failure(fmt::format("node {} is only a controller", id));
         return sim::Failure(fmt::format(
-            "there is no broker {0}; if it is new, name it with --racks {0}:RACK, or pass the "
-            "output of kafka-log-dirs --describe",
-            number));
+            "there is no broker {0}; if it is new or down, name it with --racks {0}:RACK", number));
     }
 
     ClusterState& state_;

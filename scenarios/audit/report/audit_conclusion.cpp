@@ -50,7 +50,9 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
         if (!faults.empty()) sentences.push_back(before + listed(faults, 4) + after + ".");
     };
     const auto with_impact = [](Impact impact) {
-        return [=](CellPosition place) { return place.impact == impact; };
+        return [=](CellPosition place) {
+            return place.impact == impact && place.cell().concern != Concern::kWithoutOperation;
+        };
     };
     const auto with_concern = [](Concern concern) {
         return [=](CellPosition place) { return place.cell().concern == concern; };

@@ -353,6 +353,7 @@ class OneMoreFault(OperationTest):
         result = self.audit(HELD, cluster(sound(Partition([1]), min_isr=1)), moves={"t-0": [4]})
         harms = next(row["harms"] for row in result["rows"] if row["fault"] == "move-a-disk-loss")
         self.assertEqual(harms["lost"]["concern"], "without-operation")
+        self.assertNotIn("records are lost after", self.text)
 
 
 class InScenarios(OperationTest):

@@ -12,6 +12,7 @@ from pathlib import Path
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 HUNTS = Path(__file__).resolve().parents[2] / "docs/findings/hunts"
 # The only replica loses the records that it has not synced.
+FAILURES = ("VIOLATED", "STUCK", "DATA LOST", "OFFSET CONFLICT")
 SCENARIO = """
 [cluster]
 brokers = 1
@@ -54,19 +55,20 @@ class RealHuntTest(unittest.TestCase):
         again = self.hunt(*shlex.split(kind["reproduce"])[1:])
         self.assertEqual(again["trace_hash"], found["trace_hash"])
 
-    def first_expected_run(self, name: str) -> str:
+    def first_expected_run(self, name: str, starts=FAILURES) -> str:
         """Returns the output. The seed decides which pages survive the scenario's power loss."""
         out = self.enterContext(tempfile.TemporaryDirectory())
         for seed in range(2, 30):
             done = subprocess.run([PROGRAM, "run", HUNTS / f"{name}.toml", "--on=kafka:4.4.0",
                                    f"--seed={seed}", "--out", out],
                                   capture_output=True, text=True, check=False)
-            if done.stdout.startswith(("VIOLATED", "STUCK", "DATA LOST", "OFFSET CONFLICT")):
+            if done.stdout.startswith(starts):
                 break
         return " ".join(done.stdout.split())
 
     def test_a_broker_that_cannot_start_is_not_said_to_have_shut_down(self):
-        text = self.first_expected_run("no_start_after_power_loss")
+        # With the other seeds, the broker starts, and has lost its unsynced records.
+        text = self.first_expected_run("no_start_after_power_loss", ("VIOLATED", "STUCK"))
         self.assertRegex(text, r"Error starting LogManager .*CorruptRecordException")
         self.assertIn("The cause is the known Kafka bug no-start-after-power-loss.", text)
         self.assertNotIn("(shut down)", text)

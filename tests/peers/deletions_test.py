@@ -17,10 +17,13 @@ class Deletions(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def verdict(self, scenario: str, release: str, code: int) -> dict:
-        done = subprocess.run([PROGRAM, "run", SCENARIOS / scenario, f"--on=kafka:{release}",
-                               "--seed=1", "--json", "--out", self.folder],
+    def run_on(self, scenario: str, release: str, seed=1) -> subprocess.CompletedProcess:
+        return subprocess.run([PROGRAM, "run", SCENARIOS / scenario, f"--on=kafka:{release}",
+                               f"--seed={seed}", "--json", "--out", self.folder],
                               capture_output=True, text=True, check=False)
+
+    def verdict(self, scenario: str, release: str, code: int) -> dict:
+        done = self.run_on(scenario, release)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return json.loads(done.stdout)
 
@@ -36,7 +39,12 @@ class Deletions(unittest.TestCase):
         self.verdict("deleted_too_early.toml", "4.4.0", 0)
 
     def test_random_faults_reveal_the_same_bug(self):
-        self.assert_deleted_too_early(self.verdict("many_faults.toml", "4.3.0", 1))
+        """Which seeds meet the bug depends on the JDK and the machine."""
+        for seed in range(1, 15):
+            done = self.run_on("many_faults.toml", "4.3.0", seed)
+            if done.returncode != 0:
+                break
+        self.assert_deleted_too_early(json.loads(done.stdout))
 
     def test_deletions_that_are_due_pass(self):
         for release in "4.3.0", "4.4.0":

@@ -130,6 +130,7 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
     for (std::uint32_t i = 0; i < ledger_.record_index().partitions(); ++i) {
         const std::int64_t first = ledger_.logs().at(i).stable_end;
         sim::EventId waiting = state::kNoEvent;
+        std::string blocking_id;  // Of the first transaction from there on that was not aborted.
         ledger_.record_index().offsets(i).for_each_in(
             first, INT64_MAX, [&](std::int64_t, const state::OffsetRow& row) {
                 const state::TransactionFate fate = ledger_.fate_of(row);
@@ -137,6 +138,12 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
                                     fate == state::TransactionFate::kNone;
                 if (is_due && row.fate == state::OffsetFate::kRead && waiting == state::kNoEvent)
                     waiting = ledger_.sends().at(row.send).invoked;
+                if (!blocking_id.empty() || !row.send.known()) return;
+                const std::uint32_t number = ledger_.sends().at(row.send).transaction;
+                if (number == kNoNumber) return;
+                const state::Transaction& transaction = ledger_.transactions().all()[number];
+                if (!transaction.is_reported(state::Transaction::End::kAbort))
+                    blocking_id = ledger_.word(transaction.id);
             });
         if (waiting == state::kNoEvent) continue;
         const std::string& name = ledger_.partition_name(i);
@@ -153,10 +160,11 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
         // The timeouts of real clients are not known here.
         (is_overdue(longest) && !run.setup().has_real_clients ? findings.violations
                                                               : findings.doubts)
-            .push_back({Anomaly::kOpenTransaction,
-                        {.partition = name, .offsets = Range::of(first)},
-                        run.last_event(),
-                        describe});
+            .push_back(
+                {Anomaly::kOpenTransaction,
+                 {.partition = name, .offsets = Range::of(first), .transactional_id = blocking_id},
+                 run.last_event(),
+                 describe});
     }
     return findings;
 }

@@ -298,6 +298,21 @@ TEST(CaveatsFromOutside, explain_the_loss_of_a_last_known_leader) {
     EXPECT_FALSE(names_caveat(verdict, "all-replicas-lose-data"));
 }
 
+TEST(CaveatsFromOutside, explain_a_transaction_that_its_coordinator_has_lost) {
+    const std::vector<std::string> settings{
+        R"(topic=[{name="t",assignment=[[1]],config={"flush.messages"=1}}])",
+        R"(producer=[{topic="t",rate=5,transactional_id="a",records_per_transaction=1000},)"
+        R"({topic="t",rate=5}])",
+        "consumer=[]",
+        R"(cluster={disk={nothing_survives="100%",everything_survives="0%"}})",
+        R"(phases={faults="10s"})",
+        R"(fault=[{at="1s",crash="producer-1"},{at="2s",power_loss="brokers",for="1s"}])"};
+    const Scenario scenario = read_library_file("leader_crash", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    EXPECT_EQ(verdict.find("liveness.transactions-close")->caveat,
+              checkers::find_caveat("all-replicas-lose-data"));
+}
+
 TEST(CaveatsFromOutside, tell_an_expired_offset_from_a_lost_one) {
     const auto cause_in = [](const std::string& name) {
         const Scenario scenario = read_library_file(name);

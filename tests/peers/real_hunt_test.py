@@ -11,8 +11,8 @@ from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 HUNTS = Path(__file__).resolve().parents[2] / "docs/findings/hunts"
-# The only replica loses the records that it has not synced.
 FAILURES = ("VIOLATED", "STUCK", "DATA LOST", "OFFSET CONFLICT")
+# The only replica loses the records that it has not synced.
 SCENARIO = """
 [cluster]
 brokers = 1

@@ -544,7 +544,9 @@ void CheckerSet::count_so_far(Verdict& verdict, const Decision& decision,
     if (earlier) {
         verdict.groups = earlier->groups;
         impact.repeated = earlier->run_impact.repeated;
+        impact.failed = earlier->run_impact.failed;
     } else {
+        impact.failed = failed_sends_in(errors_of(ledger_));
         verdict.groups = groups_.summaries(run_, is_incident_guaranteed(decision));
         for (const Duplicate& each : find_duplicates(ledger_))
             impact.repeated += each.is_first && !each.read_span ? 1 : 0;

@@ -31,6 +31,7 @@ public:
         std::string link = {};  // A relative path or a URL. A terminal does not show it.
         std::optional<Tone> tone = std::nullopt;
         std::string command = {};  // A command that HTML shows when the reader opens the cell.
+        bool is_untried = false;  // HTML hatches such a cell, so that it does not look like a pass.
     };
     using Row = std::vector<Cell>;
 
@@ -52,6 +53,7 @@ public:
         Level level = Level::kMain;
         std::vector<Block> blocks = {};
         std::string anchor = {};
+        bool is_printed = true;
     };
 
     /// Creates a document that starts with the result line "LABEL: sentence". The label or the
@@ -65,6 +67,8 @@ public:
     void footer() { heading(""); }
     /// Makes the current section the target of the link "#name". Only HTML has such links.
     void anchor(std::string name) { sections_.back().anchor = std::move(name); }
+    /// Omits the current kDetail section when a browser prints the document.
+    void leave_off_paper() { sections_.back().is_printed = false; }
     /// Adds a paragraph, unless the text is empty. A paragraph with a tone is highlighted.
     void paragraph(std::string text, std::optional<Tone> tone = std::nullopt);
     /// Adds a table, unless it has no rows. `headings` may be empty. If a row has fewer cells than

@@ -1,26 +1,33 @@
 "use strict";
-// The details of one event: its fields, its subjects, and the nearest events about the same subjects.
+// The details of one event: its fields, the things that it is about, and its direct causes.
+
+const RECORDS_NAMED_MOST = 8;
 
 function showDetails(timeline, index) {
   const {events, describer} = timeline;
   const panel = byId("details");
-  const close = element("button", {type: "button", style: "float:right", title: "Close",
-    click: () => { panel.classList.remove("open"); timeline.selected = -1; timeline.draw(); }}, "✕");
+  const close = element("button", {type: "button", "aria-label": "Close the details", click: () => {
+    timeline.deselect();
+    byId("view").focus({preventScroll: true});
+  }}, "✕");
   panel.replaceChildren(close,
-    element("h3", {}, `#${events.id(index)}  ${moment(events.time[index])} ms  `,
-      describer.who(index), " ", describer.line(index)),
-    element("div", {class: "columns"},
-      factsTable(events, index), subjectsTable(events, index),
-      linksList(timeline, index)));
-  panel.classList.add("open");
+    element("h3", {}, `#${events.id(index)} at ${onClock(events.time[index], 6)}: ` +
+                      `${describer.who(index)} ${describer.line(index)}`),
+    element("div", {class: "columns"}, ...relatedLists(timeline, index), factsList(events, index)));
+  linkNames(panel, events.tags, index);
+  panel.hidden = false;
+  panel.scrollTop = 0;
 }
 
-function factsTable(events, index) {
-  const rows = [["kind", events.kind(index)], ["process", events.process(index) || "none"],
-                ["changed something", events.changed[index] ? "yes" : "no"],
-                ...events.allFields(index)];
-  if (events.message(index) !== null) rows.push(["message", events.message(index)]);
-  return table("Fields", rows.map(([name, value]) => [name, fieldText(value)]));
+function factsList(events, index) {
+  const facts = [["kind", events.kind(index)],
+                 ["changed something", events.changed[index] ? "yes" : "no"],
+                 ...events.allFields(index)];
+  if (events.message(index) !== null) facts.push(["message", events.message(index)]);
+  const prefixes = {group: "group:", topic: "topic:", transactional_id: "transaction:"};
+  return element("dl", {}, facts.map(([name, value]) =>
+    element("div", {}, element("dt", {}, name), element("dd", {},
+      prefixes[name] && value ? aboutLink(prefixes[name] + value, value) : fieldText(value)))));
 }
 
 function fieldText(value) {
@@ -29,45 +36,18 @@ function fieldText(value) {
   return value === "" ? "(empty)" : String(value);
 }
 
-function subjectsTable(events, index) {
-  const rows = events.subjects(index).map(({kind, name, begin, end}) =>
-    [kind, end === begin + 1 ? `${name} @${begin}` : `${name} [${begin}, ${end})`]);
-  return rows.length ? table("About", rows) : "";
-}
-
-function table(heading, rows) {
-  return element("div", {}, element("h3", {}, heading), element("table", {}, rows.map((cells) =>
-    element("tr", {}, cells.map((cell) => element("td", {}, cell))))));
-}
-
-function linksList(timeline, index) {
-  const {events} = timeline;
-  const groups = [
-    ["Message's other end", [timeline.otherEnd.get(index)].filter((each) => each !== undefined)],
-    ["Causes", events.causes(index).map((id) => events.find(id)).filter((each) => each >= 0)],
-    ["Before, about the same", neighbours(events, index, -1).reverse()],
-    ["After, about the same", neighbours(events, index, 1)],
-  ];
-  return element("div", {}, groups.filter(([, all]) => all.length).flatMap(([heading, all]) =>
-    [element("h3", {}, heading), element("ul", {class: "neighbours"}, all.map((each) =>
-      element("li", {}, element("a", {href: `#e${events.id(each)}`, click: (event) => {
-        event.preventDefault();
-        timeline.select(each);
-      }}, `#${events.id(each)}`), ` ${moment(events.time[each])} `,
-        `${timeline.describer.who(each)} ${timeline.describer.line(each)}`)))]));
-}
-
-// Returns the nearest events that share a subject and changed something.
-function neighbours(events, index, step, most = 4) {
-  const wanted = events.subjects(index);
-  const found = [];
-  const touches = (a, b) =>
-    a.kind === b.kind && a.name === b.name && a.begin < b.end && b.begin < a.end;
-  for (let i = index + step; i >= 0 && i < events.size && found.length < most; i += step) {
-    if (!wanted.length || Math.abs(i - index) > 200000) break;
-    if (events.changed[i] && events.subjects(i).some((a) => wanted.some((b) => touches(a, b)))) {
-      found.push(i);
-    }
-  }
-  return found;
+function relatedLists({events, describer, otherEnd}, index) {
+  const {tags} = events;
+  const things = tags.of(index).flatMap((tag) => tags.bySend(tag, RECORDS_NAMED_MOST))
+    .map((tag) => tags.textOf(tag)).filter((name) => !name.startsWith("outcome:"));
+  const eventItem = (each) => [eventLink(events.id(each)),
+    ` ${onClock(events.time[each], 6)} ${describer.who(each)} ${describer.line(each)}`];
+  return [
+    ["Follow", things.slice(0, 3 * RECORDS_NAMED_MOST).map((name) =>
+      aboutLink(name, name.replace(/^process:/, "")))],
+    ["Other end", otherEnd.has(index) ? [eventItem(otherEnd.get(index))] : []],
+    ["Causes", events.causes(index).map((id) => events.find(id)).filter((each) => each >= 0)
+      .map(eventItem)],
+  ].filter(([, items]) => items.length).map(([heading, items]) => element("p", {},
+    element("b", {}, `${heading}: `), ...items.flatMap((item, i) => [i ? " · " : "", item])));
 }

@@ -15,26 +15,24 @@ const plotted = [...document.querySelectorAll(".plot")].map((place) => {
 // Dygraphs inserts labels as markup.
 const asMarkup = (text) => element("span", {}, text).innerHTML;
 
-function drawDocumentPlot({place, labels, names, points}, colors) {
+function drawDocumentPlot({place, labels, names, points}) {
   const canvas = element("div", {class: "canvas"});
-  const lines = labels.length > 2 ? labels.slice(1) : [];
-  place.replaceChildren(element("ul", {class: "legend"}, lines.map((name, line) => element("li", {},
-    element("i", {style: `background:${colors[line % colors.length]}`}), name))), canvas);
-  const style = plotStyle({colors, strokeWidth: 2, pointSize: 3});
+  const lines = labels.slice(1);
+  const {series, samples} = seriesStyles(lines.map(asMarkup), LINE_HUES);
+  place.replaceChildren(element("ul", {class: "legend"},
+    lines.length > 1 ? lines.map((name, line) => legendItem(samples[line], name)) : ""), canvas);
+  const style = plotStyle({series, strokeWidth: 2, pointSize: 3});
   const title = asMarkup(labels[0]);
   style.axes.x = {valueFormatter: (x) => `${title} ${asMarkup(names[x])}`, axisLabelWidth: 90,
                   ticker: () => names.map((name, step) => ({v: step, label: asMarkup(name)}))};
   style.axes.y.axisLabelWidth = 56;
-  style.axes.y.axisLabelFormatter = grouped3;
+  style.axes.y.axisLabelFormatter = (value) => measured(value);
   new Dygraph(canvas, points, {...style, labels: labels.map(asMarkup), xlabel: title,
                                legend: "follow", rightGap: 16, interactionModel: {},
                                drawPoints: points.length < 30, xRangePad: 40});
 }
 
-function drawDocumentPlots() {
-  const colors = ["leader", "band-edge", "good", "group", "out-of-sync", "bad"].map(color);
-  for (const plot of plotted) drawDocumentPlot(plot, colors);
-}
+const drawDocumentPlots = () => plotted.forEach(drawDocumentPlot);
 
 chooseTheme(drawDocumentPlots);
 document.title = document.querySelector("h1").textContent;

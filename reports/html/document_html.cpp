@@ -27,7 +27,8 @@ public:
     void section(const Document::Section& section) {
         if (section.blocks.empty()) return;
         const bool is_detail = section.level == Document::Level::kDetail;
-        put(is_detail ? "<details class=\"part\"" : "<section");
+        put(is_detail ? "<details class=\"part{}\"" : "<section",
+            section.is_printed ? "" : " only-on-screen");
         put(section.anchor.empty() ? ">" : " id=\"{}\">", section.anchor);
         if (is_detail || !section.heading.empty())
             put(is_detail ? "<summary><h2>{}</h2></summary>" : "<h2>{}</h2>", section.heading);
@@ -75,7 +76,8 @@ private:
         put("<tr>");
         for (const Document::Cell& cell : cells) {
             const std::size_t span = &cell == &cells.back() ? columns + 1 - cells.size() : 1;
-            put("<{} class=\"{}{}\" colspan=\"{}\">", tag, class_of(cell.tone),
+            put("<{} class=\"{}{}\" colspan=\"{}\">", tag,
+                cell.is_untried ? "untried" : class_of(cell.tone),
                 cell.text.size() < kShort ? " short" : "", std::to_string(span));
             const std::string_view content =
                 !cell.command.empty() ? "<details><summary>{0}</summary><code>{2}</code></details>"

@@ -1,10 +1,7 @@
 "use strict";
-// Paints the visible rows of the timeline.
+// Paints the visible part of the diagram, except for the texts of its rows (row_texts.js).
 
 class Painter {
-  static HEAD = 34;
-  static RULER = 118;
-
   constructor(timeline) {
     this.timeline = timeline;
     this.context = timeline.canvas.getContext("2d");
@@ -14,7 +11,7 @@ class Painter {
   learnColors() {
     this.colors = {};
     for (const name of ["back", "card", "line", "ink", "quiet", "faint", "good", "bad", "unsure",
-                        "blue", "leader", "in-sync", "out-of-sync", "band", "band-edge", "mark",
+                        "blue", "leader", "in-sync", "out-of-sync", "band", "band-edge",
                         "selected", "group", "group-text"]) {
       this.colors[name] = color(name);
     }
@@ -26,40 +23,67 @@ class Painter {
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     this.width = timeline.canvas.clientWidth;
     this.height = timeline.canvas.clientHeight;
-    this.laneWidth = Math.max(24, Math.min(92,
-      (this.width * 0.48 - Painter.RULER) / Math.max(timeline.lanes.names.length, 1)));
-    this.textLeft = Painter.RULER + this.laneWidth * timeline.lanes.names.length + 10;
+    this.layout = timeline.layout;
     this.firstRow = Math.max(0, Math.floor(timeline.top) - 1);
     this.lastRow = Math.min(timeline.rows - 1, Math.ceil(timeline.top + timeline.rowsInSight) + 1);
     context.clearRect(0, 0, this.width, this.height);
     context.textBaseline = "middle";
-    drawPeriods(this);
-    this.drawBands();
     this.drawHighlights();
-    this.drawLanes();
-    this.drawRows();
+    this.withinLanes(() => {
+      drawPeriods(this);
+      this.drawBands();
+      this.drawLanes();
+      this.drawMarks();
+    });
+    drawRowTexts(this);
     this.drawHead();
   }
 
-  laneX(lane) { return Painter.RULER + (lane + 0.5) * this.laneWidth; }
-  middle(row) { return this.timeline.yOf(row) + this.timeline.pitch / 2; }
+  laneX(lane) {
+    const {ruler, laneWidth} = this.layout;
+    return ruler + (this.timeline.lanes.columnOf(lane) + 0.5) * laneWidth - this.timeline.left;
+  }
+
+  // Returns the height at which a row has its sign.
+  middle(row) {
+    const {pitch} = this.timeline;
+    return this.timeline.yOf(row) + (this.layout.isNarrow ? Math.min(pitch, 22) : pitch) / 2;
+  }
+
+  // An event without a row is drawn between the rows before and after it.
+  yOfEvent(index) {
+    const {layers} = this.timeline;
+    const row = layers.rowOf(index);
+    return layers.shows[row] === index ? this.middle(row) : this.timeline.yOf(row);
+  }
+
+  // Lanes that are moved out of sight must not cover the times or the texts.
+  withinLanes(paint) {
+    const {context, layout} = this;
+    context.save();
+    context.beginPath();
+    context.rect(layout.ruler, 0, layout.lanesWidth, this.height);
+    context.clip();
+    paint();
+    context.restore();
+  }
 
   // --- Behind the lanes.
 
   drawBands() {
     const {timeline, context} = this;
     for (const fault of timeline.faults) {
-      const from = this.middle(timeline.layers.rowOf(fault.from));
-      const to = fault.ended ? this.middle(timeline.layers.rowOf(fault.to)) : this.height;
-      if (to < Painter.HEAD || from > this.height) continue;
-      const lanes = fault.lanes.length ? fault.lanes : timeline.lanes.names.map((_, lane) => lane);
-      for (const lane of lanes) {
-        const x = Painter.RULER + lane * this.laneWidth;
+      const from = this.yOfEvent(fault.from);
+      const to = fault.ended ? this.yOfEvent(fault.to) : this.height;
+      if (to < this.layout.head || from > this.height) continue;
+      for (const lane of timeline.lanes.shown) {
+        if (fault.lanes.length && !fault.lanes.includes(lane)) continue;
+        const x = this.laneX(lane) - this.layout.laneWidth / 2;
         context.fillStyle = this.colors.band;
-        context.fillRect(x, from, this.laneWidth, Math.max(to - from, 2));
+        context.fillRect(x, from, this.layout.laneWidth, Math.max(to - from, 2));
         context.fillStyle = this.colors["band-edge"];
-        context.fillRect(x, from - 0.5, this.laneWidth, 1);
-        if (fault.ended) context.fillRect(x, to - 0.5, this.laneWidth, 1);
+        context.fillRect(x, from - 0.5, this.layout.laneWidth, 1);
+        if (fault.ended) context.fillRect(x, to - 0.5, this.layout.laneWidth, 1);
       }
     }
   }
@@ -71,11 +95,6 @@ class Painter {
       context.fillStyle = hue;
       context.fillRect(0, timeline.yOf(row), this.width, Math.max(timeline.pitch, 2));
     };
-    if (timeline.search.active && timeline.pitch >= 3) {
-      for (let row = this.firstRow; row <= this.lastRow; ++row) {
-        if (shows[row] >= 0 && timeline.search.matches(shows[row])) stripe(row, this.colors.mark);
-      }
-    }
     if (timeline.hovered >= 0) {
       const row = timeline.layers.rowOf(timeline.hovered);
       if (shows[row] === timeline.hovered) stripe(row, this.colors.card);
@@ -92,14 +111,14 @@ class Painter {
     const {timeline} = this;
     const {lanes, layers} = timeline;
     const first = layers.upTo[this.firstRow] ?? 0;
-    lanes.names.forEach((_, lane) => {
+    lanes.shown.forEach((lane) => {
       const {at, state} = lanes.states[lane];
       let place = Math.max(lowerBound(at, first + 1) - 1, 0);
-      let from = this.middle(this.firstRow) - timeline.pitch;
+      let from = timeline.yOf(this.firstRow);
       for (;;) {
         const next = at[place + 1];
         const row = next === undefined ? this.lastRow + 1 : layers.rowOf(next);
-        const to = Math.min(this.middle(row), this.height + 20);
+        const to = Math.min(next === undefined ? timeline.yOf(row) : this.yOfEvent(next), this.height);
         this.drawLane(lane, state[place], from, to);
         if (next === undefined || row > this.lastRow) break;
         from = to;
@@ -109,43 +128,30 @@ class Painter {
   }
 
   drawLane(lane, state, from, to) {
-    const styles = {
-      leader: ["leader", 5, []], "in-sync": ["in-sync", 2.5, []],
-      "out-of-sync": ["out-of-sync", 2, [2, 4]], active: ["ink", 2.5, []], up: ["faint", 1.2, []],
-      paused: ["band-edge", 2, [7, 5]], down: ["faint", 0.8, [3, 6]], none: ["line", 0.8, [1, 6]],
-    };
-    const [hue, width, dash] = styles[state];
+    const {hue, width, dashes} = LANE_STYLES[state];
+    if (to < this.layout.head) return;
     const {context} = this;
     context.strokeStyle = this.colors[hue];
     context.lineWidth = width;
-    context.setLineDash(dash);
+    context.setLineDash(dashes);
     context.beginPath();
-    context.moveTo(this.laneX(lane), Math.max(from, Painter.HEAD - 4));
+    context.moveTo(this.laneX(lane), Math.max(from, this.layout.head - 4));
     context.lineTo(this.laneX(lane), to);
     context.stroke();
     context.setLineDash([]);
   }
 
-  // --- Rows.
+  // --- Signs and arrows.
 
-  drawRows() {
+  drawMarks() {
     const {timeline} = this;
-    const readable = timeline.pitch >= READABLE;
     // Several rows share a pixel: only one of them is drawn.
     const step = Math.max(1, Math.floor(0.25 / timeline.pitch));
     for (let row = this.firstRow; row <= this.lastRow; row += step) {
       const index = timeline.layers.shows[row];
-      if (index < 0) {
-        if (readable) this.drawGap(row);
-        continue;
-      }
+      if (index < 0) continue;
       if (timeline.pitch >= 5) this.drawArrow(row, index);
       this.drawMark(row, index);
-      if (readable) this.drawText(row, index);
-    }
-    if (!readable) this.drawRuler();
-    if (!readable && timeline.hovered >= 0) {
-      this.drawNote(timeline.layers.rowOf(timeline.hovered), timeline.hovered);
     }
   }
 
@@ -158,7 +164,7 @@ class Painter {
       if (timeline.pitch < 3) return;
       context.fillStyle = this.colors[look.hue];
       context.globalAlpha = 0.6;
-      context.fillRect(Painter.RULER, y - 0.5, this.textLeft - Painter.RULER - 8, 1);
+      context.fillRect(this.layout.ruler, y - 0.5, this.layout.lanesWidth, 1);
       context.globalAlpha = 1;
       return;
     }
@@ -169,6 +175,12 @@ class Painter {
       return context.fillRect(x - size, y - size / 2, 2 * size, size);
     }
     this.drawGlyph(x, y, timeline.describer.look(index));
+    if (!timeline.steps.has(index)) return;
+    context.strokeStyle = this.colors.bad;
+    context.lineWidth = 1.5;
+    context.beginPath();
+    context.arc(x, y, 10, 0, 2 * Math.PI);
+    context.stroke();
   }
 
   drawGlyph(x, y, look) {
@@ -193,7 +205,7 @@ class Painter {
     const isShown = other !== undefined && timeline.layers.shows[otherRow] === other;
     const peer = other !== undefined ? timeline.lanes.laneOf(other)
       : timeline.lanes.of.get(timeline.describer.host(timeline.events.field(index, "peer")));
-    if (peer === undefined) return;
+    if (timeline.lanes.columnOf(peer) < 0) return;
     if (kind === "message_received") {
       if (isShown && otherRow < this.firstRow) {
         this.arrow(peer, this.middle(otherRow), timeline.lanes.laneOf(index), this.middle(row), true);
@@ -215,7 +227,7 @@ class Painter {
     const from = this.laneX(fromLane) + side * 8;
     let to = this.laneX(toLane) - side * 9;
     // A lost message ends between two lanes.
-    if (!arrived) to = this.laneX(fromLane) + side * this.laneWidth / 2;
+    if (!arrived) to = this.laneX(fromLane) + side * this.layout.laneWidth / 2;
     context.strokeStyle = context.fillStyle = this.colors[arrived ? "quiet" : "bad"];
     context.lineWidth = 1;
     context.setLineDash(arrived ? [] : [4, 3]);
@@ -232,130 +244,28 @@ class Painter {
     context.fill();
   }
 
-  drawText(row, index) {
-    const {timeline, context} = this;
-    const y = this.middle(row);
-    const step = timeline.steps.get(index);
-    const size = timeline.pitch >= 18 ? 13 : 11;
-    context.font = `${size}px 'DejaVu Sans Mono', ui-monospace, monospace`;
-    context.textAlign = "right";
-    context.fillStyle = this.colors.quiet;
-    context.fillText(moment(timeline.events.time[index]), Painter.RULER - 14, y);
-    context.textAlign = "left";
-    context.font = `${step ? "600 " : ""}${size}px system-ui, 'DejaVu Sans', sans-serif`;
-    const who = timeline.describer.who(index);
-    let x = this.textLeft;
-    if (who) {
-      context.fillText(who, x, y);
-      x += context.measureText(who).width + 9;
-    }
-    const look = timeline.describer.look(index);
-    context.fillStyle = this.colors[look.hue === "bad" ? "bad" : "ink"];
-    context.fillText(timeline.describer.line(index), x, y);
-    if (step) this.drawStep(step, y);
-  }
-
-  drawStep(step, y) {
-    const {context, timeline} = this;
-    context.beginPath();
-    context.arc(14, y, 9, 0, 2 * Math.PI);
-    context.fillStyle = this.colors.bad;
-    context.fill();
-    context.fillStyle = this.colors.back;
-    context.font = "600 12px system-ui, 'DejaVu Sans', sans-serif";
-    context.textAlign = "center";
-    context.fillText(String(step), 14, y + 0.5);
-    context.strokeStyle = this.colors.bad;
-    context.lineWidth = 1.5;
-    const lane = timeline.lanes.laneOf(timeline.run.story[step - 1].index);
-    if (lane < 0) return;
-    context.beginPath();
-    context.arc(this.laneX(lane), y, 10, 0, 2 * Math.PI);
-    context.stroke();
-  }
-
-  drawGap(row) {
-    const {timeline, context} = this;
-    const {shows} = timeline.layers;
-    const before = shows[row - 1];
-    const after = shows[row + 1];
-    const {time} = timeline.events;
-    const between = timeline.events.id(after) - timeline.events.id(before) - 1;
-    context.font = "12px system-ui, 'DejaVu Sans', sans-serif";
-    context.fillStyle = this.colors.quiet;
-    context.textAlign = "right";
-    context.fillText("⌇", Painter.RULER - 14, this.middle(row));
-    context.textAlign = "left";
-    context.fillText(`${lasting(time[after] - time[before])}, ` +
-      `${grouped(between)} events not shown`, this.textLeft, this.middle(row));
-  }
-
-  // Draws times at regular distances if rows are too narrow for text.
-  drawRuler() {
-    const {timeline, context} = this;
-    context.font = "13px 'DejaVu Sans Mono', ui-monospace, monospace";
-    context.fillStyle = this.colors.quiet;
-    context.textAlign = "right";
-    for (let y = Painter.HEAD + 14; y < this.height; y += 56) {
-      const index = timeline.layers.upTo[timeline.rowAt(y)];
-      if (index === undefined) break;
-      context.fillText(moment(timeline.events.time[index]), Painter.RULER - 14, y);
-    }
-    context.textAlign = "left";
-    context.font = "13px system-ui, 'DejaVu Sans', sans-serif";
-    context.fillText("Zoom in to read, or point at a row.", this.textLeft, Painter.HEAD + 18);
-  }
-
-  // Draws the text of one row if rows are too narrow for text.
-  drawNote(row, index) {
-    const {timeline, context} = this;
-    const text = `${moment(timeline.events.time[index])}  ${timeline.describer.who(index)}  ` +
-      timeline.describer.line(index);
-    context.font = "13px system-ui, 'DejaVu Sans', sans-serif";
-    const width = context.measureText(text).width;
-    const y = this.middle(row);
-    context.fillStyle = this.colors.card;
-    context.fillRect(this.textLeft - 6, y - 11, width + 12, 22);
-    context.fillStyle = this.colors.ink;
-    context.textAlign = "left";
-    context.fillText(text, this.textLeft, y);
-  }
-
-  // Returns the name of a lane, or as much of the short name as has room: "pay-0" of "payments-0".
-  fitted(name, short) {
-    const fits = (text) => this.context.measureText(text).width < this.laneWidth - 3;
-    if (fits(name)) return name;
-    const number = /-?\d*$/.exec(short)[0];
-    let rest = short.slice(0, short.length - number.length);
-    while (rest.length > 1 && !fits(rest + number)) rest = rest.slice(0, -1);
-    return rest + number;
-  }
-
   // --- The heads of the lanes do not scroll.
 
   drawHead() {
-    const {timeline, context} = this;
+    const {timeline, context, layout} = this;
     const {lanes} = timeline;
     context.fillStyle = this.colors.back;
-    context.fillRect(0, 0, this.width, Painter.HEAD);
+    context.fillRect(0, 0, this.width, layout.head);
     context.fillStyle = this.colors.line;
-    context.fillRect(0, Painter.HEAD - 1, this.width, 1);
-    context.textAlign = "right";
-    context.fillStyle = this.colors.quiet;
-    context.font = "12px system-ui, 'DejaVu Sans', sans-serif";
-    context.fillText("time / ms", Painter.RULER - 14, Painter.HEAD / 2);
-    context.textAlign = "center";
+    context.fillRect(0, layout.head - 1, this.width, 1);
     const top = timeline.layers.upTo[Math.max(0, Math.ceil(timeline.top))] ?? 0;
-    lanes.names.forEach((name, lane) => {
+    for (const lane of lanes.shown) {
+      const x = this.laneX(lane);
+      if (x < layout.ruler || x > layout.ruler + layout.lanesWidth) continue;
       const leads = ["leader", "active"].includes(lanes.stateAt(lane, top));
+      context.save();
       context.fillStyle = this.colors[leads ? "ink" : "quiet"];
-      context.font = `${leads ? "650 " : ""}11px system-ui, 'DejaVu Sans', sans-serif`;
-      context.fillText(this.fitted(name, lanes.shortName(lane)), this.laneX(lane),
-                       Painter.HEAD / 2);
-    });
-    context.textAlign = "left";
-    context.fillStyle = this.colors.quiet;
-    context.fillText(lanes.partition ? `lanes: leader and in-sync replicas of ${lanes.partition}, and its reader in a group` : "",
-                     this.textLeft, Painter.HEAD / 2);
+      context.font = `${leads ? "650 " : ""}${HEAD_FONT}`;
+      context.textAlign = layout.isSlanted ? "left" : "center";
+      context.translate(x, layout.head - (layout.isSlanted ? 7 : 15));
+      if (layout.isSlanted) context.rotate(-HEAD_ANGLE);
+      context.fillText(lanes.names[lane], 0, 0, NAME_WIDTH_MOST);
+      context.restore();
+    }
   }
 }

@@ -3,57 +3,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
-#include <nlohmann/json.hpp>
-#include <span>
 #include <string_view>
 #include <vector>
 
-#include "reports/json/json_text.h"
+#include "reports/html/json_column.h"
+#include "reports/html/tag_columns.h"
 
 namespace assize::reports {
 
 namespace {
-
-// Returns the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
-std::string json_string(std::string_view text) {
-    const bool plain = std::ranges::all_of(
-        text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '<'; });
-    return plain ? fmt::format("\"{}\"", text) : json_text(text);
-}
-
-// A JSON array that is built one value at a time.
-class Column {
-public:
-    void number(std::int64_t value) {
-        const fmt::format_int digits(value);
-        separate();
-        out_.append(digits.data(), digits.data() + digits.size());
-    }
-    // Appends the difference between `value` and the previous value. A huge value, such as a
-    // digest, is appended as a string instead, because JavaScript could not add it up exactly.
-    void difference(std::int64_t value) {
-        constexpr std::int64_t kHuge = std::int64_t{1} << 52;
-        if (value >= kHuge || value <= -kHuge) return raw(fmt::format("\"{}\"", value));
-        number(value - last_);
-        last_ = value;
-    }
-    void raw(std::string_view json) {
-        separate();
-        out_.append(json);
-    }
-    std::string_view json() {
-        if (out_.size() == 0) out_.push_back('[');
-        out_.push_back(']');
-        return {out_.data(), out_.size()};
-    }
-
-private:
-    void separate() { out_.push_back(out_.size() == 0 ? '[' : ','); }
-
-    fmt::memory_buffer out_;
-    std::int64_t last_ = 0;
-};
 
 // Assigns consecutive numbers to names, in the order of their first use.
 class Numbering {
@@ -108,6 +66,7 @@ public:
         member("messages", array_of(messages_));
         member("causes", array_of(causes_));
         member("lines", "{" + lines_ + "}");
+        member("tags", tag_columns(log_));
         // "texts" must be written last, because the other members add texts to it.
         member("texts", texts(texts_.names()));
         return std::move(out_) + "}";
@@ -199,12 +158,6 @@ private:
             }
             all.raw(of_kind.json());
         }
-        return std::string(all.json());
-    }
-
-    static std::string array_of(std::span<Column> columns) {
-        Column all;
-        for (Column& column : columns) all.raw(column.json());
         return std::string(all.json());
     }
 

@@ -24,6 +24,7 @@ namespace assize::reports {
 ///   causes     The columns [event, cause], as differences.
 ///   lines      The descriptions that depend on earlier events (Describer::tells_of_history),
 ///              keyed by event index.
+///   tags       What each event is about (see tag_columns.h).
 /// In any column of differences, a number of more than 52 bits is written in full, as a string.
 std::string event_columns(const EventLog& log, const Describer& describer);
 

@@ -35,6 +35,7 @@ class Events {
     this.first = columns.first;
     this.takeFields(columns.fields);
     this.takeSubjects(columns.subjects);
+    this.tags = new Tags(columns.tags);
     [this.messageAt, this.messageId] = columns.messages.map(summed);
     [this.causeAt, this.causeId] = columns.causes.map(summed);
   }

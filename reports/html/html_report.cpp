@@ -10,8 +10,9 @@
 
 namespace assize::reports {
 
-std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan) {
-    return html_report(RunViews(run, log), plan);
+std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan,
+                        const std::vector<std::string>& about) {
+    return html_report(RunViews(run, log, {.about = about}), plan);
 }
 
 std::string html_report(const RunViews& views, std::string_view plan) {

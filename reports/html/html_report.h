@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
@@ -14,8 +15,10 @@ namespace assize::reports {
 ///
 /// The page template (page.html, the CSS and JavaScript files, and dygraphs) is compiled into
 /// Assize. The run is embedded as JSON. Its events are stored as compressed columns, which take
-/// about 8 bytes per event. `plan` is the text of plan.toml, and is shown unchanged.
-std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan);
+/// about 8 bytes per event. `plan` is the text of plan.toml, and is shown unchanged. The report
+/// follows the things in `about` when it opens.
+std::string html_report(const RunSummary& run, const EventLog& log, std::string_view plan,
+                        const std::vector<std::string>& about = {});
 struct RunViews;
 std::string html_report(const RunViews& views, std::string_view plan);
 

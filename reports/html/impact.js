@@ -2,18 +2,15 @@
 // The account of the run: what became of the records, which sends failed, when partitions could not be
 // used, how long sends took, and which configuration would have prevented the harm.
 
-function showAccount(run, goTo) {
+function showAccount(run) {
   byId("account").append(recordsBar(run.account), element("div", {class: "side-by-side"},
     recordsTable(run.account), failuresTable(run.account), ratesTable(run.account),
     latencyTable("latency", "Latency of acknowledged sends", run.account.latency),
     latencyTable("end-to-end", "Latency from send to processing", run.account.end_to_end ?? [])),
-    throttledTable(run.account), ...harmsTable(run, goTo), refusalsTable(run.account, goTo),
-    clientErrorsTable(run.account, goTo), ...adviceTable(run.advice), waitsTable(run),
+    throttledTable(run.account), ...harmsTable(run), refusalsTable(run.account),
+    clientErrorsTable(run.account), ...adviceTable(run.advice), waitsTable(run),
     causesTable(run), ...outagesChart(run));
 }
-
-// "1 record", "2 records"
-const counted = (number, thing) => `${grouped(number)} ${thing}${number === 1 ? "" : "s"}`;
 
 function plainTable(id, title, heads, rows) {
   if (!rows.length) return "";
@@ -42,10 +39,9 @@ function recordsBar(account) {
     element("div", {class: "bar-of-parts", role: "img",
                     "aria-label": parts.map(([what, records]) => `${records} ${what}`).join(", ")},
       parts.map(([what, records, hue]) => element("span", {title: `${grouped(records)} ${what}`,
-        style: `flex-grow:${records};background:var(--${hue})`}))),
-    element("ul", {class: "legend"}, parts.map(([what, records, hue]) => element("li", {},
-      element("i", {style: `background:var(--${hue})`}), element("b", {}, grouped(records)),
-      ` ${what}`))));
+        class: `area ${hue}`, style: `flex-grow:${records}`}))),
+    element("ul", {class: "legend"}, parts.map(([what, records, hue]) =>
+      legendItem(areaSample(hue), element("b", {}, grouped(records)), ` ${what}`))));
 }
 
 function recordsTable(account) {
@@ -73,7 +69,7 @@ function anomalyName({harm, property}) {
   return property === "order.offset-stable" ? "offset conflict" : harm;
 }
 
-function harmsTable(run, goTo) {
+function harmsTable(run) {
   const rows = run.account.harms.map((harm) => {
     const verdict = run.properties.find(({name}) => name === harm.property);
     const first = verdict?.witness[0];
@@ -83,25 +79,25 @@ function harmsTable(run, goTo) {
       element("td", {}, harm.sentence || verdict?.summary || "",
         verdict ? element("div", {class: "quiet"},
           `${verdict.promised ? "Guaranteed" : "Not guaranteed"}: ${verdict.reason} `,
-          first ? element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it") : "") : ""));
+          first ? eventLink(first, "see it") : "") : ""));
   });
   if (!rows.length) return [];
   return [element("h3", {}, "Impact on users"), element("div", {class: "scroll"},
     element("table", {id: "harms"}, element("tbody", {}, rows)))];
 }
 
-function refusalsTable(account, goTo) {
+function refusalsTable(account) {
   return plainTable("refusals", "Rejected logins and requests", ["Reason", "Times", "Fix", ""],
     (account.refusals ?? []).map(({reason, times, remedy, first}) => [reason, times, remedy,
-      element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
+      eventLink(first, "see it")]));
 }
 
-function clientErrorsTable(account, goTo) {
+function clientErrorsTable(account) {
   return plainTable("client-errors", "Errors that applications got",
     ["Client", "Call", "Error", "Times", "Cause", ""],
     (account.client_errors ?? []).map(({client, call, topic, error, times, cause, first}) =>
       [client, topic ? `${call} (${topic})` : call, error, times, cause,
-       element("a", {href: `#e${first}`, click: () => goTo(first)}, "see it")]));
+       eventLink(first, "see it")]));
 }
 
 function adviceTable(advice) {
@@ -114,8 +110,6 @@ function adviceTable(advice) {
 }
 
 // --- Latency.
-
-const milliseconds = (value) => lasting(Math.round(value * 1e6));
 
 function ratesTable({throughput}) {
   return plainTable("rates", "Throughput", ["Records", "Number"],
@@ -148,9 +142,7 @@ function throttledTable(account) {
 
 // --- Outages.
 
-// Returns a time of the trace, in milliseconds, on the clock of the steps.
-const sinceFaults = (run, time) => `${((time - run.origin_ns / 1e6) / 1000).toFixed(1)} s`;
-const lengthAndBegin = (run, [from, to]) => [milliseconds(to - from), sinceFaults(run, from)];
+const lengthAndBegin = ([from, to]) => [milliseconds(to - from), onClock(Math.round(from * 1e6))];
 
 function waitsTable(run) {
   const {longest_write_outage: write, longest_read_outage: read,
@@ -159,7 +151,7 @@ function waitsTable(run) {
     [[write, "could not write to"], [read, "got nothing from"],
      [commit, "could not commit its offset of"]].filter(([wait]) => wait)
       .map(([wait, what]) => [`${wait.client} ${what} ${wait.partition}`,
-                              ...lengthAndBegin(run, wait.span_ms), wait.cause]));
+                              ...lengthAndBegin(wait.span_ms), wait.cause]));
 }
 
 function causesTable(run) {
@@ -170,7 +162,7 @@ function causesTable(run) {
   const title = shown.length < all.length ? `Outages (${shown.length} of ${all.length})` : "Outages";
   return plainTable("outage-causes", title, ["Outage", "Longest", "From", "Times", "Meanwhile"],
     shown.map((each) =>
-      [each.what, ...lengthAndBegin(run, each.longest_ms), each.times, each.cause]));
+      [each.what, ...lengthAndBegin(each.longest_ms), each.times, each.cause]));
 }
 
 // --- Partitions that could not be used, as bars over the time of the run.
@@ -184,26 +176,25 @@ function outagesChart(run) {
   const rows = outages.slice(0, OUTAGES_SHOWN).map((outage) => element("tr", {},
     element("td", {class: "name"}, outage.partition),
     element("td", {class: "wide"}, element("div", {class: "time-bar"},
-      spansIn(outage.below_min_isr_ms, end, "few", "too few replicas in sync"),
-      spansIn(outage.without_leader_ms, end, "none", "no leader"))),
+      spansIn(outage.below_min_isr_ms, end, "area unsure few", "too few replicas in sync"),
+      spansIn(outage.without_leader_ms, end, "area bad none", "no leader"))),
     element("td", {class: "number"}, outageText(outage.longest_without_leader_ms)),
     element("td", {class: "number"}, outageText(outage.longest_below_min_isr_ms)),
     element("td", {class: "number"}, grouped(outage.elections) +
       (outage.unclean_elections ? `, ${grouped(outage.unclean_elections)} unclean` : ""))));
   const more = outages.length - rows.length;
   const colors = element("ul", {class: "legend"}, [["bad", "no leader"],
-    ["unsure", "fewer replicas in sync than min.insync.replicas: acks=all is refused"],
-    ["band", "while a fault lasts"]].map(([hue, what]) =>
-    element("li", {}, element("i", {style: `background:var(--${hue})`}), what)));
+    ["unsure", "fewer replicas in sync than min.insync.replicas: acks=all is rejected"],
+    ["fault", "a fault is active"]].map(([pattern, what]) => legendItem(areaSample(pattern), what)));
   return [element("h3", {}, "Partitions without a leader or below min.insync.replicas"),
-    element("table", {id: "outages"},
+    element("div", {class: "scroll"}, element("table", {id: "outages"},
       element("thead", {}, element("tr", {}, element("th", {}, "Partition"),
         element("th", {}, element("div", {class: "time-axis"},
           [0, 0.25, 0.5, 0.75, 1].map((part) => element("span", {style: `left:${100 * part}%`},
-            sinceFaults(run, end * part))))),
+            onClock(end * part * 1e6, 1))))),
         ["Longest without leader", "Longest below minimum", "Elections"].map((text) =>
           element("th", {class: "number"}, text)))),
-      element("tbody", {}, rows)), colors,
+      element("tbody", {}, rows))), colors,
     more > 0 ? element("p", {class: "quiet"}, `${counted(more, "more partition")} not shown.`) : ""];
 }
 
@@ -219,7 +210,7 @@ function spansIn(spans, end, kind, what) {
 function showFaultsInAccount({events, faults}) {
   const end = events.time[events.size - 1] || 1;
   for (const bar of document.querySelectorAll("#outages .time-bar")) {
-    bar.prepend(...faults.map((fault) => element("i", {class: "fault", title: fault.what,
+    bar.prepend(...faults.map((fault) => element("i", {class: "area fault", title: fault.what,
       style: `left:${100 * events.time[fault.from] / end}%;` +
              `width:${100 * (events.time[fault.to] - events.time[fault.from]) / end}%`})));
   }

@@ -3,6 +3,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "model/events.h"
 #include "reports/timeline/lane_names.h"
@@ -58,17 +59,18 @@ struct TransactionColumns {
 
 }  // namespace
 
-ordered_json states_data(const TimelineSources& sources, std::string partition) {
-    for (std::size_t i = 0; partition.empty() && i < sources.log.size(); ++i) {
-        if (sources.log.is<model::PartitionChanged>(i))
-            partition = sources.describer.partition_of(i);
+ordered_json states_data(const TimelineSources& sources) {
+    ordered_json all = ordered_json::array();
+    for (const auto& [partition, processes] :
+         process_spans_by_partition(sources.log, sources.describer)) {
+        ordered_json states = ordered_json::object();
+        for (const auto& [name, spans] : processes) {
+            for (const ProcessSpan& each : spans)
+                states[name].push_back({each.from, to_string(each.state)});
+        }
+        all.push_back(ordered_json::array({partition, std::move(states)}));
     }
-    ordered_json processes = ordered_json::object();
-    for (const auto& [name, spans] : process_spans(sources.log, sources.describer, partition)) {
-        for (const ProcessSpan& each : spans)
-            processes[name].push_back({each.from, to_string(each.state)});
-    }
-    return {{"partition", partition}, {"processes", processes}};
+    return all;
 }
 
 ordered_json periods_data(const TimelineSources& sources) {

@@ -24,8 +24,8 @@ nlohmann::ordered_json transactions_data(const TimelineSources& sources);
 /// and not one process. Each event index is stored as the difference from the previous index.
 nlohmann::ordered_json lanes_data(const TimelineSources& sources);
 
-/// Returns the first event and the state of each span of each process (see process_spans.h). If
-/// `partition` is empty, the roles refer to the first partition of the run.
-nlohmann::ordered_json states_data(const TimelineSources& sources, std::string partition);
+/// Returns pairs of a partition and the spans of its processes, as process_spans_by_partition()
+/// has them. A span is its first event and its state.
+nlohmann::ordered_json states_data(const TimelineSources& sources);
 
 }  // namespace assize::reports

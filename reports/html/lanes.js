@@ -1,40 +1,41 @@
 "use strict";
-// The lanes of the timeline: their order, and their state at each moment for the partition of the story
-// (leader, in sync, out of sync, up, paused, down). Each process has a lane. Consumer groups and
-// transactional ids have one for the events of their coordinator, and partitions have one in a story
-// about transactions.
+// The lanes of the diagram: their order, and their state at each moment for one partition (leader, in
+// sync, out of sync, up, paused, down). Each process has a lane. Consumer groups and transactional
+// ids have one for the events of their coordinator, and partitions have one in a story about
+// transactions.
 
-const ROLES = [["producer", "p"], ["transaction ", "t "], ["partition ", ""], ["group ", "g "],
-               ["consumer", "k"], ["controller", "c"], ["zookeeper", "z"], ["broker", "b"],
-               ["reader", "r"], ["operator", "op"]];
+const ROLES = ["producer", "transaction ", "partition ", "group ", "consumer", "controller",
+               "zookeeper", "broker", "reader", "operator"];
 const OTHERS = 4;  // The workers of a pipeline are beside the consumers.
 
 class Lanes {
   constructor(run, events) {
-    this.events = events;
+    Object.assign(this, {run, events});
     const rank = (name) => {
-      const found = ROLES.findIndex(([role]) => name.startsWith(role));
+      const found = ROLES.findIndex((role) => name.startsWith(role));
       return found < 0 ? OTHERS : found;
     };
-    const number = (name) => Number(/(\d+)$/.exec(name)?.[1] ?? 0);
     this.periods = periodsOf(run);
     const others = [...this.periods, ...run.lanes].map(({lane}) => lane)
       .filter((lane) => lane.includes(" "));
     this.names = [...events.processes, ...new Set(others)].sort((a, b) =>
-      rank(a) - rank(b) || number(a) - number(b) || (a < b ? -1 : 1));
+      rank(a) - rank(b) || a.localeCompare(b, "en", {numeric: true}));
     this.of = new Map(this.names.map((name, lane) => [name, lane]));
     this.laneOfEvent = this.findLanes(run);
-    this.states = this.names.map(() => ({at: [0], state: ["none"]}));
-    this.follow(run);
-    this.followGroups(run);
+    this.spans = new Map(run.states);
+    this.showOnlyThoseOf([]);
   }
 
-  shortName(lane) {
-    const name = this.names[lane];
-    const role = ROLES.find(([word]) => name.startsWith(word));
-    if (role?.[0].endsWith(" ")) return role[1] + name.slice(role[0].length);
-    return role ? role[1] + name.slice(role[0].length).replace("-", "") : name.slice(0, 4);
+  // Shows the lanes that have one of these events.
+  showOnlyThoseOf(indexes) {
+    const isUsed = new Uint8Array(this.names.length);
+    for (const index of indexes) isUsed[this.laneOfEvent[index]] = 1;
+    this.shown = [...isUsed.keys()].filter((lane) => isUsed[lane]);
+    this.columns = new Map(this.shown.map((lane, column) => [lane, column]));
   }
+
+  // Returns the place of a lane from the left; -1 if it is not shown.
+  columnOf(lane) { return this.columns.get(lane) ?? -1; }
 
   // Returns the lane of an event; -1 for events of the network or the whole trial.
   laneOf(index) { return this.laneOfEvent[index]; }
@@ -56,13 +57,27 @@ class Lanes {
     return state[Math.max(place, 0)];
   }
 
-  follow({states}) {
-    this.partition = states.partition;
-    this.names.forEach((name, lane) => {
+  // Makes the states show the roles for a partition, or for any topic's if the name is empty.
+  followPartition(name) {
+    this.partition = name || [...this.spans.keys()].find((each) => /^(?!__)./.test(each)) || "";
+    this.states = this.names.map(() => ({at: [0], state: ["none"]}));
+    const spans = {...this.spans.get(""), ...this.spans.get(this.partition)};
+    for (const [process, own] of Object.entries(spans)) {
+      if (!this.of.has(process)) continue;
       // The partitions of a consumer are drawn as periods.
-      for (const [index, state] of states.processes[name] ?? [])
-        this.note(lane, index, state === "owner" ? "up" : state.replaceAll("_", "-"));
-    });
+      for (const [index, state] of own) {
+        this.note(this.of.get(process), index, state === "owner" ? "up" : state.replaceAll("_", "-"));
+      }
+    }
+    this.followGroups(this.run);
+  }
+
+  // Returns {name, from, to} for each period in which a running broker acted as the leader.
+  leaderships() {
+    return Object.entries(this.spans.get(this.partition) ?? {}).flatMap(([name, spans]) =>
+      spans.flatMap(([from, state], i) => state !== "leader" || spans[i - 1]?.[1] === state ? []
+        : {name, from, to: spans.slice(i).find((span) => span[1] !== state)?.[0] ?? Infinity}))
+      .sort((a, b) => a.from - b.from);
   }
 
   followGroups(run) {

@@ -1,24 +1,37 @@
 "use strict";
-// The choice of events: those of the story, all that changed something, or all.
+// The rows of the diagram. A layer has some of the selected events: those of the story, the main
+// ones, all that changed something, or all.
 
 const LONG_GAP = 1e6;  // Nanoseconds.
+const FEW_EVENTS = 500;  // A larger selection starts with its main events.
 
 class Layers {
-  constructor(run, events) {
-    this.events = events;
-    const changes = [];
-    for (let i = 0; i < events.size; ++i) if (events.changed[i]) changes.push(i);
-    this.all = {
-      slice: {name: "Witness", events: Int32Array.from(run.slice)},
-      changes: {name: "State changes", events: Int32Array.from(changes)},
-      everything: {name: "Everything", events: Int32Array.from({length: events.size}, (_, i) => i)},
-    };
-    this.current = run.slice.length ? "slice" : "changes";
+  constructor(run, events, describer) {
+    Object.assign(this, {run, events});
+    this.isMain = new Set(describer.mainEvents());
     this.groups = [...run.event_groups, "others"];
     this.groupOfKind = events.kinds.map((kind) =>
       this.groups.indexOf(run.words[kind]?.group ?? "others"));
+  }
+
+  // `indexes` has the selected events, or is null for all.
+  restrict(indexes) {
+    const selected = Int32Array.from(indexes ?? this.events.kindOf.keys());
+    this.all = {
+      ...(!indexes && {slice: {name: "Witness", events: Int32Array.from(this.run.slice)}}),
+      main: {name: "Main events", events: selected.filter((index) => this.isMain.has(index))},
+      changes: {name: "State changes", events: selected.filter((index) => this.events.changed[index])},
+      everything: {name: "Everything", events: selected},
+    };
+    this.current = indexes?.length <= FEW_EVENTS ? "everything"
+      : Object.keys(this.all).find((key) => this.all[key].events.length) ?? "everything";
     this.hidden = new Set();
     this.apply();
+  }
+
+  contains(layer, index) {
+    const {events} = this.all[layer];
+    return events[lowerBound(events, index)] === index;
   }
 
   apply() {
@@ -50,7 +63,6 @@ class Layers {
     });
     this.shows = Int32Array.from(shows);
     this.upTo = Int32Array.from(upTo);
-    this.shownEvents = shown.length;
   }
 
   // Returns the first row that is not before an event.
@@ -58,19 +70,17 @@ class Layers {
 
   // Shows an event, with as few others as possible.
   reveal(index) {
-    const isIn = (layer) => {
-      const {events} = this.all[layer];
-      return events[lowerBound(events, index)] === index;
-    };
     this.hidden.delete(this.groupOfKind[this.events.kindOf[index]]);
-    if (!isIn(this.current)) this.current = isIn("changes") ? "changes" : "everything";
+    if (!this.contains(this.current, index)) {
+      this.current = ["main", "changes", "everything"].find((key) => this.contains(key, index));
+    }
     this.apply();
   }
 
   // Returns the number of hidden events by kind, the most frequent first.
   leftOut() {
     const count = new Array(this.events.kinds.length).fill(0);
-    for (let i = 0; i < this.events.size; ++i) count[this.events.kindOf[i]] += 1;
+    for (const index of this.all.everything.events) count[this.events.kindOf[index]] += 1;
     for (const index of this.shows) if (index >= 0) count[this.events.kindOf[index]] -= 1;
     return count.map((number, kind) => [number, this.events.kinds[kind].replaceAll("_", " ")])
       .filter(([number]) => number > 0).sort((a, b) => b[0] - a[0]);

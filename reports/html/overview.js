@@ -18,12 +18,13 @@ class Overview {
 
   yOf(index) {
     const {time, size} = this.timeline.events;
-    return time[index] / (time[size - 1] || 1) * this.canvas.clientHeight;
+    return time[index] / (time[size - 1] || 1) * this.height;
   }
 
   // Renders the parts that do not change once.
   render() {
     const ratio = window.devicePixelRatio || 1;
+    this.height = this.canvas.clientHeight;
     this.picture.width = this.canvas.width;
     this.picture.height = this.canvas.height;
     const context = this.picture.getContext("2d");
@@ -54,11 +55,12 @@ class Overview {
       changed[bin] += events.changed[i];
     }
     const most = all.reduce((a, b) => Math.max(a, b), 1);
+    const [line, faint] = ["line", "faint"].map(color);
     const length = (count) => Math.sqrt(count / most) * (width - 14);
     for (let bin = 0; bin < bins; ++bin) {
-      context.fillStyle = color("line");
+      context.fillStyle = line;
       context.fillRect(8, bin, length(all[bin]), 1);
-      context.fillStyle = color("faint");
+      context.fillStyle = faint;
       context.fillRect(8, bin, length(changed[bin]), 1);
     }
   }
@@ -69,7 +71,7 @@ class Overview {
     const ratio = window.devicePixelRatio || 1;
     context.setTransform(1, 0, 0, 1, 0, 0);
     context.clearRect(0, 0, this.canvas.width, this.canvas.height);
-    if (this.picture.width === 0 || timeline.rows === 0) return;
+    if (this.picture.width * this.picture.height === 0 || timeline.rows === 0) return;
     context.drawImage(this.picture, 0, 0);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     const {upTo} = timeline.layers;

@@ -1,5 +1,5 @@
 "use strict";
-// Functions that make elements, and that format numbers and times.
+// The parts of all pages: elements, legends, the theme, printing, and commands to copy.
 
 // element("td", {class: "number"}, "42"): attributes that are functions listen to events.
 function element(name, attributes = {}, ...children) {
@@ -12,36 +12,34 @@ function element(name, attributes = {}, ...children) {
   return made;
 }
 
-const HOUR = 3600e9;
-const DAY = 24 * HOUR;
+// Like element(), for SVG.
+function shape(name, attributes, ...children) {
+  const made = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
+  made.append(...children);
+  return made;
+}
 
 const byId = (id) => document.getElementById(id);
 
-// 4118 as "4,118".
-const grouped = (number) => String(Math.round(number)).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
+const withArrows = (text) => text.replaceAll("<->", "↔").replaceAll("->", "→");
 
-// The time in the trace at which the faults phase starts. All shown times count from there.
-let timeZero = 0;
+const forShell = (text) => /^[\w+./:=@,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 
-// A time of the trace, which is in nanoseconds, as milliseconds such as "2192.880".
-const moment = (time) => (Math.floor((time - timeZero) / 1000) / 1000).toFixed(3);
-
-// Nanoseconds as "28 ms", "1.4 s", "300 µs", "12 h".
-function lasting(time) {
-  if (time >= 2 * DAY) return `${grouped(Math.floor(time / DAY))} days`;
-  if (time >= 2 * HOUR) return `${Math.floor(time / HOUR)} h`;
-  const [size, unit] = time >= 1e9 ? [1e9, "s"] : time >= 1e6 ? [1e6, "ms"] : [1e3, "µs"];
-  const value = time / size;
-  return `${value >= 10 ? Math.round(value) : value.toFixed(1).replace(/\.0$/, "")} ${unit}`;
-}
-
-const withArrows = (text) => text.replaceAll("->", "→");
+// The entries of legends. An area has a pattern of style.css, so that it needs no colour.
+const legendItem = (sample, ...text) => element("li", {}, sample, ...text);
+const areaSample = (pattern) => element("i", {class: `area ${pattern}`});
+const signSample = (glyph, hue) => element("span", {class: "sign", style: `color:var(--${hue})`}, glyph);
+const lineSample = (stroke, dashes, width = 2) =>
+  shape("svg", {class: "sign", width: 30, height: 8, "aria-hidden": true},
+    shape("path", {d: "M0 4H30", stroke, "stroke-width": width, "stroke-dasharray": dashes.join(" ")}));
 
 // The colours of style.css, for canvases.
 function color(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 }
 
+// Calls `redraw` when the colours or the width for plots have changed.
 function chooseTheme(redraw) {
   const root = document.documentElement;
   const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -50,10 +48,36 @@ function chooseTheme(redraw) {
   dark.addEventListener("change", () => set(dark.matches ? "dark" : "light"));
   byId("theme").addEventListener("click", () =>
     set(root.dataset.theme === "dark" ? "light" : "dark"));
+  addEventListener("beforeprint", () => {
+    const {theme} = root.dataset;
+    const undo = prepareForPaper(() => set("light"));
+    addEventListener("afterprint", () => { undo(); set(theme); }, {once: true});
+  });
+  const header = document.querySelector("header");
+  new ResizeObserver(() => root.style.setProperty("--header", `${header.offsetHeight}px`))
+    .observe(header);
+}
+
+// Opens the collapsed sections, and fits the plots and the tables to the paper (see print.css).
+// Returns the function that undoes this.
+function prepareForPaper(redraw) {
+  const closed = [...document.querySelectorAll("details.part:not([open], .only-on-screen)")];
+  for (const each of closed) each.open = true;
+  document.body.classList.add("printing");
+  redraw();
+  const tables = [...document.querySelectorAll(".scroll > table")];
+  for (const table of tables) {
+    table.style.zoom = Math.min(table.parentElement.clientWidth / table.offsetWidth || 1, 1);
+  }
+  return () => {
+    document.body.classList.remove("printing");
+    for (const table of tables) table.style.zoom = "";
+    for (const each of closed) each.open = false;
+  };
 }
 
 function addCopyButtons(part) {
-  for (const code of part.querySelectorAll(".command code")) {
+  for (const code of part.querySelectorAll(".command code, td details code")) {
     code.after(copyButton(code.textContent));
   }
 }

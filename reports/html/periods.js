@@ -40,6 +40,7 @@ function drawPeriods(painter) {
   const last = layers.upTo[painter.lastRow] ?? events.size;
   const rowBefore = layers.upTo[painter.firstRow - 1] ?? 0;
   lanes.periods.forEach((period, which) => {
+    if (lanes.columnOf(lanes.of.get(period.lane)) < 0) return;
     if (period.to < Math.min(first, rowBefore) || period.from > last) return;
     drawPeriod(painter, period, lookOfPeriod(period, which, lanes.partition));
   });
@@ -47,17 +48,18 @@ function drawPeriods(painter) {
 
 function drawPeriod(painter, period, {hue, strength, narrow}) {
   const {timeline, context, colors} = painter;
-  const {layers, lanes, events} = timeline;
-  const from = Math.max(painter.middle(layers.rowOf(period.from)), Painter.HEAD);
+  const {lanes, events} = timeline;
+  const from = Math.max(painter.yOfEvent(period.from), timeline.layout.head);
   const to = period.to >= events.size ? painter.height
-    : Math.min(painter.middle(layers.rowOf(period.to)), painter.height);
+    : Math.min(painter.yOfEvent(period.to), painter.height);
   if (!strength || to <= from) return;
   const x = painter.laneX(lanes.of.get(period.lane));
-  const half = Math.min(painter.laneWidth / 2 - 2, 20) * (narrow ? 0.6 : 1);
+  const half = Math.min(timeline.layout.laneWidth / 2 - 2, 20) * (narrow ? 0.6 : 1);
   context.globalAlpha = strength;
   context.fillStyle = colors[hue];
   context.fillRect(x - half, from, 2 * half, Math.max(to - from, 1.5));
   context.globalAlpha = 1;
+  if (timeline.layout.isNarrow) return;
   if (narrow) drawAlong(context, period.text, x + 7, from, to, colors.ink);
   else drawAlong(context, period.text, x - half + 6, from, to, colors["group-text"]);
 }

@@ -1,8 +1,6 @@
 "use strict";
 // The data of the plots. Units: seconds since the run began.
 
-const seconds = (time) => time / 1e9;
-
 // Returns the number of sends that began, were acknowledged and failed in each second.
 function rateRows(events) {
   const end = events.time[events.size - 1] || 1;

@@ -1,21 +1,22 @@
 "use strict";
 // The table of all guarantees, the plan, and the commands that repeat the run.
 
-function propertiesTable(run, goTo) {
+function propertiesTable(run) {
   const rank = {violated: 0, undecided: 1, held: 2, vacuous: 3};
   const sorted = [...run.properties].sort((a, b) =>
-    b.promised - a.promised || rank[a.status] - rank[b.status] || (a.name < b.name ? -1 : 1));
-  const rows = sorted.map((each) => element("tr", {class: each.promised ? "" : "off"},
+    rank[a.status] - rank[b.status] || b.promised - a.promised || (a.name < b.name ? -1 : 1));
+  const rows = sorted.map((each) => element("tr",
+    {class: isFine(run, each) ? `fine${each.promised ? "" : " off"}` : ""},
     element("td", {}, element("span", {class: "name"}, each.name),
       each.meaning ? element("div", {class: "quiet"}, each.meaning) : ""),
     element("td", {}, element("span", {class: `status ${each.status}`}, statusText(run, each))),
     element("td", {}, each.promised ? "yes" : "no",
       each.reason ? element("div", {class: "quiet"}, each.reason) : ""),
-    element("td", {}, ...whatCameOut(each, goTo)),
+    element("td", {}, ...whatCameOut(each)),
     element("td", {}, each.exposure.map(([name, count]) =>
       element("div", {}, `${grouped(count)} ${name.replaceAll("_", " ")}`)))));
   for (const name of run.not_checked) {
-    rows.push(element("tr", {class: "off"},
+    rows.push(element("tr", {class: "fine off"},
       element("td", {}, element("span", {class: "name"}, name)),
       element("td", {}, element("span", {class: "status vacuous"}, "not checked")),
       element("td", {colspan: 3}, "It needs events from inside the nodes.")));
@@ -27,6 +28,19 @@ function propertiesTable(run, goTo) {
     element("tbody", {}, rows)));
 }
 
+const isFine = (run, {name, status}) => ["held", "vacuous"].includes(status) &&
+  run.expectations.every(({property, met}) => property !== name || met);
+
+// On paper, this paragraph replaces the rows of the guarantees that need no attention.
+function otherGuarantees(run) {
+  const named = (status) => run.properties.filter((each) => each.status === status && isFine(run, each))
+    .map(({name}) => name);
+  return element("div", {id: "other-guarantees"},
+    Object.entries({Held: named("held"), "Not exercised": named("vacuous"), "Not checked": run.not_checked})
+      .map(([status, names]) => names.length
+        ? element("p", {}, element("b", {}, `${status}: `), `${names.join(", ")}.`) : ""));
+}
+
 function statusText(run, property) {
   const expected = run.expectations.find((each) => each.property === property.name);
   const word = property.status === "vacuous" ? "not exercised" : property.status;
@@ -34,7 +48,7 @@ function statusText(run, property) {
   return expected.met ? `${word}, as expected` : `${word}, expected: ${expected.expected}`;
 }
 
-function whatCameOut(property, goTo) {
+function whatCameOut(property) {
   const parts = [];
   if (property.summary) parts.push(element("div", {}, property.summary));
   parts.push(...property.caveats.map((label) => element("div", {}, element("b", {}, label))));
@@ -44,7 +58,7 @@ function whatCameOut(property, goTo) {
   }
   if (property.witness.length) {
     parts.push(element("div", {}, property.witness.flatMap((id) =>
-      [element("a", {href: `#e${id}`, click: () => goTo(id)}, `#${id}`), " "])));
+      [eventLink(id), " "])));
   }
   return parts;
 }
@@ -56,8 +70,7 @@ function showConfiguration(run) {
 }
 
 function showReproduction(run) {
-  const isPlain = /^[\w+./:=@,-]*$/.test(run.folder ?? "");
-  const folder = isPlain ? run.folder : `'${run.folder.replaceAll("'", "'\\''")}'`;
+  const folder = forShell(run.folder ?? "");
   const commands = [[run.replayable ? "Run the scenario again, with the same seed"
                                     : "Make another attempt; this run cannot be repeated exactly",
                      run.reproduce]];

@@ -57,6 +57,15 @@ Json names_of(const std::map<std::int64_t, std::string>& names) {
     return all;
 }
 
+/// Returns true for a change of a process, a role, a log or a group, and for a failure. The
+/// ordinary events of single records and transactions are too many to read.
+bool is_main_event(const EventWords& words) {
+    using enum Timeline::MarkKind;
+    if (words.weight < Weight::kMiddle) return false;
+    return (words.scope != Scope::kRecords && words.scope != Scope::kTransaction) ||
+           words.mark == kRefusal || words.mark == kUnknown;
+}
+
 // Returns the sentence templates for the event kinds that occur in the log.
 Json words_of(const EventLog& log) {
     Json all = Json::object();
@@ -65,7 +74,8 @@ Json words_of(const EventLog& log) {
             if (!log.name_of(words.kind)) continue;
             Json& kind = all[std::string(words.kind)];
             kind["group"] = group.name;
-            kind["rows"].push_back({words.when, words.sentence, to_string(words.mark)});
+            kind["rows"].push_back(
+                {words.when, words.sentence, to_string(words.mark), is_main_event(words)});
         }
     }
     return all;
@@ -205,7 +215,7 @@ std::string run_data(const RunViews& views, std::string_view plan) {
         {"errors", verdict.at("errors")},
         {"account", verdict.at("account")},
         {"advice", verdict.at("advice")},
-        {"states", states_data(sources, data.at("partition").get<std::string>())},
+        {"states", states_data(sources)},
         {"periods", periods_data(sources)},
         {"transactions", transactions_data(sources)},
         {"lanes", lanes_data(sources)},
@@ -215,6 +225,7 @@ std::string run_data(const RunViews& views, std::string_view plan) {
         {"words", words_of(log)},
         {"event_groups", event_groups()},
         {"plan", plan},
+        {"about", views.about},
     });
     if (run.verdict.clients) data["clients"] = verdict.at("clients");
     if (const RunOutline* outline = log.outline()) {

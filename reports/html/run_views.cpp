@@ -10,6 +10,7 @@ RunViews::RunViews(const RunSummary& summary, const EventLog& log, const Timelin
       describer(log),
       sources(log, describer, summary.verdict),
       pages(make_timelines(sources, options)),
-      story_svg(to_svg(story_picture(summary, log))) {}
+      story_svg(to_svg(story_picture(summary, log))),
+      about(options.about) {}
 
 }  // namespace assize::reports

@@ -21,6 +21,7 @@ struct RunViews : sim::NonCopyable {
     const TimelineSources sources;
     const std::vector<Timeline> pages;
     const std::string story_svg;
+    const std::vector<std::string> about;  // The things that the report follows when it opens.
 };
 
 }  // namespace assize::reports

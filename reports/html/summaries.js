@@ -1,8 +1,7 @@
 "use strict";
 // The accounts of deliveries, consumer groups, pipelines, and requests that ended with an error.
 
-function showAccounts(run, goTo) {
-  const causes = (accounts, thing, skipped) => causesOf(accounts, thing, skipped, goTo);
+function showAccounts(run) {
   fillSection("deliveries", run.deliveries,
     ["From", "To", "Guarantee", "Once", "Duplicated", "Lost or skipped", "Of these by the cluster",
      "Not delivered yet", "Not checked", "Outputs without input", "Without identity"],
@@ -30,14 +29,14 @@ function showAccounts(run, goTo) {
      "Not processed yet", "From before it began"],
     (each) => [each.group, each.processed_once, each.repeated, each.skipped, each.never_seen,
                each.behind, each.before_start ?? 0],
-    [...backlogsOf(run.groups), ...causes(run.groups, "Records", "skipped")]);
+    [...backlogsOf(run.groups), ...causesOf(run.groups, "Records", "skipped")]);
   fillSection("pipelines", run.pipelines,
     ["Group", "Writes", "Inputs that took effect once", "Duplicated", "Lost", "Not processed yet",
      "Wrong results", "Transactions committed", "Aborted"],
     (each) => [each.group, each.output, each.processed_once, each.repeated, each.lost, each.behind,
                each.wrong_folds, each.committed, each.aborted],
-    [...backlogsOf(run.pipelines), ...causes(run.pipelines, "Inputs", "lost")]);
-  fillSection("errors", run.errors,
+    [...backlogsOf(run.pipelines), ...causesOf(run.pipelines, "Inputs", "lost")]);
+  fillSection("errors", run.errors.filter(({outcome}) => outcome !== "ok"),
     ["Request", "Error", "Told the client", "Took effect", "Did not", "Not known"],
     (each) => [each.request.replaceAll("_", " "), each.error || "none", OUTCOMES[each.outcome],
                each.applied, each.not_applied, each.undecided], []);
@@ -61,7 +60,7 @@ function showRealClients({warnings, groups, transactions, ids, requests}) {
   table(Object.entries(requests), ["API", "Requests"]);
 }
 
-const OUTCOMES = {ok: "done", fail: "failed", info: "unknown"};
+const OUTCOMES = {fail: "failed", info: "unknown"};
 
 // Fills a section with a table of accounts, if there are any: texts first, then counts.
 function fillSection(id, accounts, heads, cellsOf, more) {
@@ -78,29 +77,27 @@ function fillSection(id, accounts, heads, cellsOf, more) {
 }
 
 function backlogsOf(accounts) {
-  const rate = (number) => number < 10 ? Number(number.toPrecision(2)) : grouped(Math.round(number));
   return accounts.filter((each) => each.backlog).map(({group, backlog}) => element("p", {},
-    `${group} is slow, not stuck: it needs ${grouped(Math.ceil(backlog.needs_ms / 1000))} s more, ` +
-    `and processes ${rate(backlog.processed_per_second)} a second of ` +
-    `${rate(backlog.written_per_second)} written.${retentionOf(backlog)}`));
+    `${group} is slow, not stuck: it needs ${milliseconds(backlog.needs_ms)} more, ` +
+    `and processes ${measured(backlog.processed_per_second)} a second of ` +
+    `${measured(backlog.written_per_second)} written.${retentionOf(backlog)}`));
 }
 
 function retentionOf({retention, is_overtaken: isOvertaken, retention_after_ms: after}) {
   if (!retention) return "";
   if (isOvertaken) return ` ${retention} would delete records first.`;
-  const time = after < 7.2e6 ? milliseconds(after) : `${grouped(Math.round(after / 3.6e6))} h`;
   return ` It would catch up before ${retention} deletes any` +
-    `${after ? `, but not after ${time} of such load` : ""}.`;
+    `${after ? `, but not after ${milliseconds(after)} of such load` : ""}.`;
 }
 
-function causesOf(accounts, things, skipped, goTo) {
+function causesOf(accounts, things, skipped) {
   const rows = accounts.flatMap((account) => account.causes.map((cause) => element("tr", {},
     element("td", {}, element("span", {class: "name"}, account.group)),
     element("td", {class: "number"}, grouped(cause.records)),
     element("td", {}, cause.anomaly === "skipped" ? skipped : cause.anomaly),
     element("td", {}, cause.cause,
       element("div", {class: "quiet"}, cause.witness.flatMap((id) =>
-        [element("a", {href: `#e${id}`, click: () => goTo(id)}, `#${id}`), " "]))),
+        [eventLink(id), " "]))),
     element("td", {}, cause.promised ? element("span", {class: "status violated"}, "broken promise")
                                      : "none broken"))));
   if (!rows.length) return [];

@@ -12,10 +12,11 @@ function showHead(run) {
 const paragraphs = (texts) => texts.filter(Boolean).map((text) => element("p", {}, text));
 
 // The first screen: the result, the picture, what clients saw, and the advice.
-function showStory(run, select) {
+function showStory(run) {
   const {headline} = run;
   const part = (title, ...parts) => (parts.length ? [element("h2", {}, title), ...parts] : []);
-  const steps = run.story.map((step, index) => stepItem(step, index, select));
+  const steps = run.story.map((step, index) =>
+    stepItem(step, index, step.id === undefined ? step.time : eventLink(step.id, step.time)));
   byId("story").append(element("h1", {class: headline.tone}, headline.line),
     element("div", {class: "answer"}, byId("picture"), element("div", {class: "words"},
       paragraphs(headline.reasons),
@@ -35,32 +36,11 @@ function addToWitness(...parts) {
   byId("witness").append(...parts);
 }
 
-// `select` shows the step in the message diagram. The live page has none.
-function stepItem(step, index, select) {
-  const link = select && step.index !== undefined
-    ? {"data-step": index, tabindex: 0, title: "Show this step in the message diagram",
-       click: () => select(index),
-       keydown: (event) => { if (event.key === "Enter") select(index); }} : {};
-  return element("li", link, element("span", {class: "number"}, String(index + 1)),
-    element("span", {class: "at mono"}, step.time), element("div", {class: "told"}, step.sentence));
-}
-
-// Lists the faults, once the events are read.
-function showFaults(timeline) {
-  const {faults, events, run} = timeline;
-  if (!faults.length) return;
-  const rows = faults.map((fault) => element("tr", {},
-    element("td", {class: "number"},
-      `${((events.time[fault.from] - run.origin_ns) / 1e9).toFixed(3)} s`),
-    element("td", {class: "number"}, fault.ended
-      ? lasting(events.time[fault.to] - events.time[fault.from]) : "to the end"),
-    element("td", {}, element("a", {href: `#e${events.id(fault.from)}`},
-                              withArrows(fault.what)))));
-  addToWitness(element("details", {},
-    element("summary", {}, element("h3", {}, `All faults (${grouped(faults.length)})`)),
-    element("table", {class: "narrow"}, element("thead", {}, element("tr", {},
-      element("th", {class: "number"}, "Start"), element("th", {class: "number"}, "Duration"),
-      element("th", {}, "Fault"))), element("tbody", {}, rows))));
+// A click beside the links of a step follows the link of its time, if it has one.
+function stepItem(step, index, time = step.time) {
+  const click = ({target}) => { if (!target.closest("a") && getSelection().isCollapsed) time.click?.(); };
+  return element("li", {click}, element("span", {class: "number"}, String(index + 1)),
+    element("span", {class: "at mono"}, time), element("div", {class: "told"}, step.sentence));
 }
 
 function faultsInWords(stats) {

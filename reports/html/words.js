@@ -5,6 +5,9 @@ class Describer {
   constructor(run, events) {
     this.run = run;
     this.events = events;
+    this.rowsOfKind = events.kinds.map((kind) => (run.words[kind]?.rows ?? []).map(
+      ([when, sentence, mark, isMain]) => ({mark, isMain, sentence: sentence && templateOf(sentence),
+        conditions: when ? when.split("&").map((condition) => condition.split("=")) : []})));
   }
 
   line(index) {
@@ -30,21 +33,32 @@ class Describer {
   producer(number) { return this.run.producers[number] ?? `producer ${number}`; }
   node(number) { return this.run.nodes[number] ?? String(number); }
 
-  // The rows of a kind that apply to an event: [when, sentence, mark].
+  // Returns the rows of its kind that apply to an event.
   rowsFor(index) {
-    const rows = this.run.words[this.events.kind(index)]?.rows ?? [];
-    return rows.filter(([when]) => !when || when.split("&").every((condition) => {
-      const [field, value] = condition.split("=");
-      const text = String(this.events.field(index, field) ?? "none");
-      return value.endsWith("*") ? text.startsWith(value.slice(0, -1)) : text === value;
-    }));
+    return this.rowsOfKind[this.events.kindOf[index]].filter(({conditions}) =>
+      conditions.every(([field, value]) => {
+        const text = String(this.events.field(index, field) ?? "none");
+        return value.endsWith("*") ? text.startsWith(value.slice(0, -1)) : text === value;
+      }));
   }
-  wordsFor(index) { return this.rowsFor(index).find(([, sentence]) => sentence)?.[1]; }
-  look(index) { return lookOf(this.rowsFor(index)[0]?.[2]); }
+  wordsFor(index) { return this.rowsFor(index).find(({sentence}) => sentence)?.sentence; }
+  look(index) { return lookOf(this.rowsFor(index)[0]?.mark); }
+  marksOfKind(kind) {
+    const rows = this.rowsOfKind[kind];
+    return rows.length ? rows.map(({mark}) => (mark in MARKS ? mark : "other")) : ["other"];
+  }
+
+  // Returns the events that change a process, a role, a log or a group, and the failures.
+  mainEvents() {
+    const {events} = this;
+    const mayBeMain = this.rowsOfKind.map((rows) => rows.some(({isMain}) => isMain));
+    return [...events.kindOf.keys()].filter((index) =>
+      mayBeMain[events.kindOf[index]] && this.rowsFor(index)[0]?.isMain);
+  }
 
   // Returns the usual look of each kind, for rows that are too narrow for details.
   looksOfKinds() {
-    return this.events.kinds.map((kind) => lookOf(this.run.words[kind]?.rows.at(-1)[2]));
+    return this.rowsOfKind.map((rows) => lookOf(rows.at(-1)?.mark));
   }
 
   byFields(index) {
@@ -52,47 +66,29 @@ class Describer {
     return [this.events.kind(index).replaceAll("_", " "), ...fields].join(" ");
   }
 
-  // Fills the innermost brackets first.
-  fill(words, index) {
-    for (let before; before !== words;) {
-      before = words;
-      words = words.replace(/\[([^[\]]*)\]/g, (_, inner) => this.bracket(inner, index));
+  // Returns null for an optional part that does not apply.
+  fill({parts, flag, isSet, isOptional}, index) {
+    if (flag && (this.events.field(index, flag) === true) !== isSet) return null;
+    let text = "";
+    for (const part of parts) {
+      const filled = part.text ?? (part.parts ? this.fill(part, index) ?? "" : this.place(part, index));
+      if (filled === null && isOptional) return null;
+      text += filled ?? "none";
     }
-    return words.replace(/\{([^}]*)\}/g, (_, place) => this.place(place, index) ?? "none")
-      .replace(/[\u0001-\u0004]/g, (sign) => "{}[]"[sign.charCodeAt(0) - 1]);
+    return text;
   }
 
-  bracket(inner, index) {
-    const flag = /^([?!])(\w+) /.exec(inner);
-    if (flag) {
-      const set = this.events.field(index, flag[2]) === true;
-      if (set !== (flag[1] === "?")) return "";
-      inner = inner.slice(flag[0].length);
-    }
-    let whole = true;
-    const filled = inner.replace(/\{([^}]*)\}/g, (_, place) => {
-      const held = this.place(place, index);
-      whole = whole && held !== null;
-      return held ?? "";
-    });
-    return whole ? filled : "";
-  }
-
-  place(place, index) {
-    if (place === "of") return this.partition(index) || null;
-    const range = /^(\w+)\.\.(=?)(\w+)$/.exec(place);
-    if (range) {
-      const begin = this.events.field(index, range[1]);
-      const last = this.events.field(index, range[3]) - (range[2] ? 0 : 1);
-      return begin >= last ? `@${begin}` : `@${begin}..${last}`;
-    }
-    const [field, form] = place.split(":");
-    return this.shown(this.events.field(index, field), form);
+  place({field, form, until, isInclusive}, index) {
+    if (field === "of") return this.partition(index) || null;
+    const value = this.events.field(index, field);
+    if (!until) return this.shown(value, form);
+    const last = this.events.field(index, until) - (isInclusive ? 0 : 1);
+    return value >= last ? `@${value}` : `@${value}..${last}`;
   }
 
   shown(value, form) {
     if (value === null || value === "") return null;
-    if (Array.isArray(value)) return value.length ? guarded(`{${value.join(",")}}`) : null;
+    if (Array.isArray(value)) return value.length ? `{${value.join(",")}}` : null;
     if (form === "node") return this.node(value);
     if (form === "host") return this.host(value);
     if (form === "producer") return this.producer(value);
@@ -100,7 +96,7 @@ class Describer {
     if (form === "acks") return value === -1 ? "all" : String(value);
     if (form === "time") return (value < 0 ? "-" : "") + lasting(Math.abs(value));
     if (form === "words") return value.replaceAll("_", " ");
-    return guarded(String(value));
+    return String(value);
   }
 
   partition(index) {
@@ -118,6 +114,21 @@ class Describer {
   }
 }
 
-// Replaces braces and brackets in values, which are no places.
-const guarded = (text) =>
-  text.replace(/[{}[\]]/g, (sign) => String.fromCharCode(1 + "{}[]".indexOf(sign)));
+// Parses a sentence once, because a search fills it for thousands of events. A part is a text, a
+// place in braces, or an optional part in brackets, which has parts itself.
+function templateOf(sentence) {
+  const open = [{parts: []}];
+  const tokens = /\[(?:([?!])(\w+) )?|\]|\{(\w+)(?::(\w+)|\.\.(=?)(\w+))?\}|[^[\]{]+/g;
+  for (const [text, sign, flag, field, form, equals, until] of sentence.matchAll(tokens)) {
+    const {parts} = open.at(-1);
+    if (text === "]") {
+      open.pop();
+    } else if (text.startsWith("[")) {
+      open.push({parts: [], flag, isSet: sign === "?", isOptional: true});
+      parts.push(open.at(-1));
+    } else {
+      parts.push(field ? {field, form, until, isInclusive: equals === "="} : {text});
+    }
+  }
+  return open[0];
+}

@@ -114,6 +114,7 @@ function fillActionForm(values = {}) {
     quiet(["In a scenario: ", element("code", {}, action.example)]), ...own.rows,
     element("details", {}, element("summary", {}, "Timing"), timing.rows));
   patch(byId("action-error"));
+  showWaiting(false);
   readActionForm = () => ({[action.name]: own.read(), ...timing.read()});
 }
 
@@ -131,25 +132,69 @@ function openActionForm(name, values) {
   (inputs.find((input) => !input.value) ?? inputs.at(-1))?.focus();
 }
 
+// A button with the attribute `disabled` would lose the focus.
+function showWaiting(isWaiting) {
+  byId("apply").setAttribute("aria-disabled", isWaiting);
+  patch(byId("apply"), isWaiting ? "Waiting for Kafka…" : "Apply");
+}
+
+// The form stays open until Kafka has responded. If the user has left it by then, an error is shown
+// as a message.
 async function submitActionForm(event) {
   event.preventDefault();
+  if (byId("apply").getAttribute("aria-disabled") === "true") return;
+  const read = readActionForm;
+  const isCurrent = () => byId("action").open && read === readActionForm;
   const inputs = [...byId("action-fields").querySelectorAll("[name]")];
   for (const input of inputs) input.removeAttribute("aria-invalid");
+  patch(byId("action-error"));
+  showWaiting(true);
   try {
-    await beginFault(readActionForm());
-    byId("action").close();
-    refreshNow();
+    await requireTopic(read());
+    await beginFault(read());
+    if (isCurrent()) byId("action").close();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
+    if (!isCurrent()) return say(`Not done: ${error.message}`, "bad");
     patch(byId("action-error"), error.message);
     const wrong = inputs.find((input) => `${error.field}.`.startsWith(`${input.name}.`));
     wrong?.setAttribute("aria-invalid", "true");
     wrong?.closest("details")?.setAttribute("open", "");
     wrong?.focus();
+  } finally {
+    if (isCurrent()) showWaiting(false);
+    refreshNow();
   }
 }
 
-async function beginFault(fault) {
-  const {what, state} = await ask("POST", "faults", fault);
-  patch(byId("spoken"), `${what}: ${state}`);
+// Throws an ApiError if a fault that starts now names a topic or a partition that does not exist.
+// Kafka's admin client would retry such a request until its timeout.
+async function requireTopic({when, for: duration, ...fault}) {
+  const [[action, {topic, partition}]] = Object.entries(fault);
+  if (when || (!topic && typeof partition !== "string")) return;
+  const {topics, metadata_from: source} = await ask("GET", "cluster");
+  const partitions = topics.flatMap((each) =>
+    each.partitions.map((one) => `${each.name}-${one.partition}`));
+  for (const [key, name, known] of [["topic", topic, namesOf(topics)], ["partition", partition, partitions]]) {
+    if (source === null || typeof name !== "string" || known.includes(name)) continue;
+    throw new ApiError(400, `the ${key} ${name} does not exist`, `${action}.${key}`);
+  }
+}
+
+// Returns when the fault has started and Kafka has responded to its request, if it has one. Throws an
+// ApiError if Kafka rejects the request, or if the fault has no target. `tell` gets the progress.
+async function beginFault(fault, tell = () => {}) {
+  let status = await ask("POST", "faults", fault);
+  if (status.state === "waiting" && !fault.when) {
+    await ask("DELETE", `faults/${status.id}`);
+    throw new ApiError(409, status.reason ?? "the fault has no target");
+  }
+  if (status.awaits_answer) tell(`Waiting for Kafka: ${status.what}`);
+  while (status.awaits_answer && !status.error) {
+    await new Promise((resume) => { setTimeout(resume, 150); });
+    status = await ask("GET", `faults/${status.id}`);
+  }
+  tell("");
+  if (status.error) throw new ApiError(409, `${status.what}: ${status.error}`);
+  patch(byId("spoken"), `${status.what}: ${status.state}`);
 }

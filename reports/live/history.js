@@ -3,8 +3,6 @@
 
 const KEPT_EVENTS_MOST = 200;
 const PLOT_LINES_MOST = 5;
-const LINE_COLORS = ["leader", "good", "bad", "group-text", "unsure"];
-const LINE_DASHES = [[], [7, 3], [2, 3], [9, 3, 2, 3], [4, 6]];
 // The title and the options of each plot of /api/timeline. `order` fixes the colours of its lines.
 const LIVE_PLOTS = {
   sends: ["Sends a second", {order: ["sent", "acknowledged", "failed or unknown"]}],
@@ -30,7 +28,7 @@ function showEvents(events) {
   keptEvents = [...keptEvents, ...events].slice(-KEPT_EVENTS_MOST);
   patch(byId("event-list"), table(["#Time", "Process", "Event"],
     [...keptEvents].reverse().map(({id, at, who, line}) => element("tr", {"data-key": id},
-      element("td", {class: "number mono"}, onClock(at, 3)), cell(who),
+      element("td", {class: "number mono"}, onClock(at)), cell(who),
       element("td", {class: "bytes"}, withArrows(line))))));
 }
 
@@ -53,7 +51,7 @@ function showLanes() {
   const unit = 10 ** Math.floor(Math.log10((to - from) / 5));
   const step = unit * [1, 2, 5, 10].find((times) => unit * times * 5 >= to - from);
   const ticks = [];
-  const first = Math.ceil(sinceZero(from) / step) * step - sinceZero(0);
+  const first = timeZero + Math.ceil((from - timeZero) / step) * step;
   for (let at = first; place(at) < 93; at += step) {
     ticks.push(element("span", {style: `left:${place(at)}%`}, onClock(at, 0)));
   }
@@ -101,12 +99,11 @@ function overLastSecond(rows) {
 }
 
 function drawLivePlot(plot, title, names, ofTrace, options, lineCount) {
-  const rows = ofTrace.map(([time, ...values]) => [time + seconds(sinceZero(0)), ...values]);
+  const rows = ofTrace.map(([time, ...values]) => [time - seconds(timeZero), ...values]);
   // Dygraphs inserts labels as markup, so it gets numbers, and the legend is our own.
   const labels = names.map((_, i) => `line ${i}`);
-  const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(sinceZero).map(seconds),
-                series: Object.fromEntries(labels.map((label, i) =>
-                  [label, {color: color(LINE_COLORS[i]), strokePattern: LINE_DASHES[i]}]))};
+  const {series, samples} = seriesStyles(labels, LINE_HUES);
+  const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(onAxis), series};
   // Without a visible value, Dygraphs takes a range from 0, which has no logarithm.
   data.logscale = Boolean(options.logscale) && rows.some(([time, ...values]) =>
     time >= data.dateWindow[0] && values.some((value) => value > 0));
@@ -121,29 +118,18 @@ function drawLivePlot(plot, title, names, ofTrace, options, lineCount) {
       element("h3", {}, title), canvas, legend));
     graphs.set(plot, {legend, graph: new Dygraph(canvas, rows, {
       ...plotStyle(options), ...data, legend: "never", interactionModel: {}, strokeWidth: 1.6,
-      underlayCallback: drawFaultBands})});
+      underlayCallback: drawLiveFaults})});
   }
-  patch(graphs.get(plot).legend, names.map((name, i) => legendItem(name, i, rows.at(-1)[i + 1])),
+  patch(graphs.get(plot).legend, names.map((name, i) => legendItem(samples[i], `${name} `,
+      element("b", {}, rows.at(-1)[i + 1] === null ? "" : measured(rows.at(-1)[i + 1])))),
     lineCount > names.length ? element("li", {}, `the highest of ${lineCount} lines`) : "");
 }
 
-function legendItem(name, line, latest) {
-  const sample = shape("path", {d: "M0 4H26", stroke: color(LINE_COLORS[line]), "stroke-width": 2,
-                                "stroke-dasharray": LINE_DASHES[line].join(" ")});
-  return element("li", {}, shape("svg", {width: 26, height: 8, "aria-hidden": true}, sample),
-    ` ${name} `, element("b", {}, latest === null ? "" : grouped3(latest)));
-}
+const onAxis = (time) => seconds(time - timeZero);
 
-function drawFaultBands(context, area, graph) {
-  context.beginPath();  // One path, so that faults that overlap do not hide the lines.
-  for (const {kind, from, to} of live.timeline.spans) {
-    if (kind !== "fault") continue;
-    const [left, right] =
-      [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(sinceZero(at))));
-    context.rect(left, area.y, Math.max(right - left, 1.5), area.h);
-  }
-  context.fillStyle = color("band");
-  context.fill();
+function drawLiveFaults(context, area, graph) {
+  drawFaultBands(context, area, graph, live.timeline.spans.filter(({kind}) => kind === "fault")
+    .map(({from, to}) => ({from: onAxis(from), to: onAxis(to ?? live.timeline.now_ns)})));
 }
 
 function removePlots() {

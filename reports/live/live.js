@@ -8,7 +8,7 @@ const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 function showClock() {
   const {now_ns: now, paused, speed, scenario, seed} = live.clock;
   patch(byId("what"), `${scenario} · seed ${seed}`);
-  patch(byId("now"), onClock(now));
+  patch(byId("now"), onClock(now, 1));
   patch(byId("pause"), paused ? "Resume" : "Pause");
   byId("pause").classList.toggle("primary", paused);
   const speeds = [...new Set([...SPEEDS, speed])].sort((a, b) => a - b);
@@ -20,9 +20,8 @@ function showClock() {
 
 function showCluster() {
   if (!live.cluster) return;
-  const partitions = filteredPartitions();
-  showPicture(partitions);
-  showTopics(partitions);
+  showPicture(allPartitions().filter(({topic}) => !topic.internal));
+  showTopics(filteredPartitions());
   showGroups();
   showTransactions();
 }
@@ -38,7 +37,9 @@ async function refresh() {
   const get = (path) => ask("GET", path, undefined, AbortSignal.timeout(ANSWER_TIMEOUT_MS));
   const resets = live.clock?.resets;
   live.clock = await get("clock");
+  timeZero = live.clock.time_zero_ns;
   if (live.clock.resets !== resets) {
+    if (live.cluster) Object.assign(live.cluster, {topics: [], groups: [], transactions: []});
     delete live.timeline;
     keptEvents = [];
     removePlots();
@@ -47,12 +48,12 @@ async function refresh() {
   showVerdict();
   live.actions ??= await get("actions");
   live.faults = await get("faults");
-  live.cluster = await get("cluster");
+  live.timeline = await get(`timeline?after=${live.timeline?.next ?? 0}`);
+  showEvents(live.timeline.events);
+  live.cluster = withLastKnown(await get("cluster"), live.cluster);
   showClock();
   showFaultList();
   showCluster();
-  live.timeline = await get(`timeline?after=${live.timeline?.next ?? 0}`);
-  showEvents(live.timeline.events);
   showHistory();
   if (byId("last-records").open) await refreshRecords(get);
 }

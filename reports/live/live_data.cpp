@@ -106,6 +106,7 @@ std::string live_timeline_json(const LiveTimeline& timeline, std::uint64_t after
     };
     for (const LiveTimeline::Span& span : timeline.ended_spans()) add(span);
     for (const auto& [key, span] : timeline.open_spans()) add(span);
+    json["member_ids"] = timeline.member_ids();
     json["step_ns"] = outline.step_ns;
     ordered_json& plots = json["plots"];
     for (const auto& [plot, lines] : outline.plots) {

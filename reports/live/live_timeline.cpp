@@ -45,6 +45,8 @@ bool is_about_internal_topic(const sim::Event& event, const sim::Trace& trace) {
 }  // namespace
 
 void LiveTimeline::on_event(const sim::Event& event) {
+    if (const auto* joined = event.as<model::ConsumerRebalanceEnded>(); joined && event.emitter)
+        member_ids_[std::string(trace_.name(event.emitter->process))] = joined->member;
     if (!sim::contains(kLiveKinds, event.kind.name)) return;
     now_ = event.at.since_origin().nanoseconds();
     if (const auto* began = event.as<model::FaultBegan>()) {

@@ -59,6 +59,8 @@ public:
     const std::deque<Span>& ended_spans() const { return ended_; }
     const std::map<SpanKey, Span>& open_spans() const { return open_; }
     const std::deque<Health>& healths() const { return healths_; }
+    /// Returns the latest member id of each process that has joined a consumer group.
+    const std::map<std::string, std::string>& member_ids() const { return member_ids_; }
 
 private:
     struct PartitionState {
@@ -86,6 +88,7 @@ private:
     EventLog log_;
     std::size_t max_log_size_ = 2 * kEventsKept;
     std::map<std::string, ProcessLife> lives_;
+    std::map<std::string, std::string> member_ids_;
     std::deque<Span> ended_;
     std::map<SpanKey, Span> open_;
     std::deque<Health> healths_{Health()};

@@ -2,7 +2,7 @@
 // The menus of nodes, links, partitions, topics and groups. An item is [text, function]. A menu
 // does not change while it is open, so that no item moves away under the pointer.
 
-const faultItem = (text, fault) => [text, () => command(() => beginFault(fault))];
+const faultItem = (text, fault) => [text, () => command(() => beginFault(fault, say))];
 const formItem = (text, name, values) => [`${text}…`, () => openActionForm(name, values)];
 const cutItem = (text, from, to) => faultItem(text, {cut: {from, to}});
 const activeFaults = () => live.faults.filter((fault) => fault.state === "active");
@@ -53,21 +53,23 @@ function linkMenu(name, side) {
   const oneWay = (from, to) =>
     faultItem(`Cut only ${from} → ${to}`, {cut: {from, to, one_way: true}});
   const between = {from: name, to: side};
+  const bothWays = {...between, both_ways: true};
   return [`${name} ↔ ${side}`, healItems(separates),
     [faultItem("Cut", {cut: between}), oneWay(name, side), oneWay(side, name)],
-    [faultItem("Pause (messages wait)", {stall: between}),
+    [faultItem("Pause (messages wait)", {stall: bothWays}),
      faultItem("Reset the connections", {reset: between}),
-     formItem("Slow down", "slow_link", {...between, by: "200ms"})]];
+     formItem("Slow down", "slow_link", {...bothWays, by: "200ms"})]];
 }
 
 function partitionMenu(name) {
   const {topic, partition, leader, replicas} = allPartitions().find((each) => each.name === name);
-  const target = `leader(${name})`;
+  // A target such as leader(orders-0) needs a controller, and can change while the menu is open.
+  const target = brokerName(leader);
+  const followers = replicas.filter((id) => id !== leader).map(brokerName);
   return [leader === null ? `${name}, without a leader` : `${name}, led by ${brokerName(leader)}`,
     healItemsOf(replicas.map(brokerName)),
     leader === null ? [] : [
-      replicas.length > 1 &&
-        cutItem("Cut the leader from its followers", target, `followers(${name})`),
+      followers.length > 0 && cutItem("Cut the leader from its followers", target, followers),
       ...stopItems(target, " the leader")],
     [leader === null
        ? faultItem("Elect an unclean leader", {elect_leader: {partition: name, unclean: true}})
@@ -86,7 +88,8 @@ function topicMenu(topic) {
 function groupMenu(group) {
   const found = live.cluster.groups.find((each) => each.name === group);
   const coordinator = brokerName(found.coordinator);
-  return [group, healItemsOf([coordinator]), stopItems(coordinator, " the coordinator"),
+  return [`${group}, ${isUnknown(found) ? "last " : ""}coordinated by ${coordinator}`,
+    healItemsOf([coordinator]), isUnknown(found) ? [] : stopItems(coordinator, " the coordinator"),
     [formItem("Answer commits with an error", "message",
               {api: "OffsetCommit", group, fate: "error", error: "REBALANCE_IN_PROGRESS"})]];
 }

@@ -8,6 +8,7 @@ const SHOWN_CLIENTS_MOST = 12;
 const LINK_PITCH = 26;           // Pixels between two lines, each with a button.
 const STATE_WORDS = {up: "● up", starting: "◐ starting", stopping: "◐ stopping", paused: "‖ paused",
                      down: "✕ down", without_power: "✕ no power"};
+const LINK_STATES = {cut: ["✂", "cut from"], stalled: ["‖", "stalled to"], slow: ["≈", "slow to"]};
 
 const isBroker = (node) => node.roles.includes("broker");
 const namesOf = (processes) => processes.map((each) => each.name);
@@ -23,10 +24,22 @@ function processesOf(side) {
   return namesOf(nodes.filter((node) => node.roles.includes(side.slice(0, -1))));
 }
 
+// Returns the slow directions of links, in the form of `blocked_links`.
+function slowLinks() {
+  return activeFaults().filter(({fault}) => fault.slow_link).flatMap(({fault, sides: [one, other]}) => {
+    const between = (senders, receivers) =>
+      senders.flatMap((from) => receivers.map((to) => ({from, to, state: "slow"})));
+    return [...between(one, other), ...(fault.slow_link.both_ways ? between(other, one) : [])];
+  });
+}
+
+// Returns the worst of some states of links.
+const worstOf = (states) => Object.keys(LINK_STATES).find((state) => states.includes(state));
+
 // Returns, by the name of a process, a Map from each peer to the blocked directions of their link.
 function blockedPeers() {
   const peers = new Map();
-  for (const link of live.cluster.blocked_links) {
+  for (const link of [...live.cluster.blocked_links, ...slowLinks()]) {
     for (const [name, peer] of [[link.from, link.to], [link.to, link.from]]) {
       if (!peers.has(name)) peers.set(name, new Map());
       addTo(peers.get(name), peer, link.state);
@@ -75,8 +88,8 @@ function tile(process, blocked, replicas = "") {
                  process.zookeeper_leader && "★ leader", process.acks && `acks=${process.acks}`,
                  process.rack && !isBroker(process) && `rack ${process.rack}`].filter(Boolean);
   const peers = [...blocked.get(process.name) ?? []];
-  const verb = peers.some(([, states]) => states.includes("cut")) ? "cut from" : "stalled to";
-  const names = peers.map(([peer]) => clientLabel(peer));
+  const worst = worstOf(peers.flatMap(([, states]) => states));
+  const names = peers.filter(([, states]) => states.includes(worst)).map(([peer]) => clientLabel(peer));
   const leads = process.active_controller || process.zookeeper_leader;
   return element("div", {class: `tile ${state}${leads ? " leads" : ""}`,
                          "data-key": process.name},
@@ -84,7 +97,8 @@ function tile(process, blocked, replicas = "") {
       element("b", {}, clientLabel(process.name)), " ",
       element("span", {class: "state"}, marks.join(" · ")), " ",
       element("span", {class: "blocked", title: names.join(", ")},
-        names.length ? `✂ ${verb} ${names.length > 1 ? `${names.length} hosts` : names[0]}` : "")),
+        worst ? [...LINK_STATES[worst], names.length > 1 ? `${names.length} hosts` : names[0]].join(" ")
+              : "")),
     replicas);
 }
 
@@ -112,7 +126,7 @@ function replicaOf(partition, id, name) {
     element("span", {title: `${name}: ${words}`},
       element("span", {role: "img", "aria-label": words}, sign), ` ${name}`), " ",
     element("span", {class: "end", title: "log end offset"},
-      end === null ? "" : `@${grouped(end)}`)]};
+      end === null ? "@?" : `@${grouped(end)}`)]};
 }
 
 // Draws the links if the brokers are few and in one row. Otherwise the menu of a node offers them.
@@ -135,7 +149,7 @@ function showLinks(blocked, quorumSide) {
       return menuButton(["link", ...sides],
         {class: state === "open" ? "link" : "link broken", style: `left:${x}px;top:${y}px`,
          "aria-label": label, title: label},
-        state === "open" ? "" : state.endsWith("stalled") ? "‖" : "✂");
+        LINK_STATES[state.replace("partly ", "")]?.[0] ?? "");
     }));
 }
 
@@ -170,11 +184,12 @@ function linkRoutes(picture, tiles, quorumSide) {
   return links;
 }
 
-// Returns "open", "cut" or "stalled", with "partly" if a direction or a host is not affected.
+// Returns "open" or a key of LINK_STATES, with "partly" if a direction or a host is not affected.
 function linkState(blocked, [name, side]) {
   const peers = processesOf(side).filter((peer) => peer !== name);
   const states = peers.flatMap((peer) => blocked.get(name)?.get(peer) ?? []);
   if (!states.length) return "open";
-  return (states.length < 2 * peers.length ? "partly " : "") +
-    (states.includes("cut") ? "cut" : "stalled");
+  const worst = worstOf(states);
+  const isWhole = states.filter((state) => state === worst).length >= 2 * peers.length;
+  return isWhole ? worst : `partly ${worst}`;
 }

@@ -22,13 +22,14 @@ function showFaultList() {
 function faultProgress({state, reason, hits, began_ns: began, ended_ns: ended}) {
   if (state === "waiting") return reason ? `waiting: ${reason}` : "waiting";
   if (began === null) return "never began";
-  const time = state === "active" ? `since ${onClock(began)}`
-                                  : `over at ${onClock(ended ?? began)}`;
+  const time = state === "active" ? `since ${onClock(began, 1)}`
+                                  : `over at ${onClock(ended ?? began, 1)}`;
   return `${time} · ${reason ?? counted(hits, "hit")}`;
 }
 
 // Returns the class and the words for the state of a partition.
 function healthOf({leader, isr, replicas, high_watermark: highWatermark}, topic) {
+  if (isUnknown(topic)) return ["undecided", "unknown"];
   if (leader === null) return ["violated", "offline"];
   if (highWatermark === null) return ["violated", "leader not running"];
   if (isr.length < Math.min(topic.min_insync_replicas, replicas.length)) {
@@ -56,7 +57,9 @@ function showTopics(partitions) {
   patch(byId("topic-list"), pager, shown.length
     ? table(["Partition", "State", "Leader", "#Epoch", "ISR", "Replicas and their log ends",
              "#Log start", "#Last stable", "#High watermark", "Records"], rows)
-    : quiet(hasTopics ? "No partition matches the filter." : "There is no topic yet."));
+    : quiet(hasTopics ? "No partition matches the filter."
+      : live.cluster.metadata_from === null ? "The topics are unknown, because no node is running."
+      : "There is no topic yet."));
 }
 
 function topicRow(topic) {
@@ -66,7 +69,8 @@ function topicRow(topic) {
     element("td", {colspan: 10},
       menuButton(["topic", topic.name], {class: "more"}, topic.name), " ",
       element("span", {class: "quiet"}, [counted(topic.partitions.length, "partition"),
-        ...settings.map(([key, value]) => `${key}=${value}`)].join(" · "))));
+        ...settings.map(([key, value]) => `${key}=${value}`)].join(" · ")),
+      unknownNote(topic, "no node is running")));
 }
 
 function partitionRow(partition) {
@@ -123,40 +127,50 @@ function showGroups() {
   const [shown, pager] = paged("groups", live.cluster.groups, 5);
   patch(byId("group-list"), pager, shown.length
     ? table(["Group and members", "Client id", "Assignment", "#Lag"], shown.flatMap(groupRows))
-    : quiet("There is no group."));
+    : quiet(lacksCoordinator(live.cluster, "groups")
+      ? "The groups are unknown, because a coordinator is down." : "There is no group."));
 }
 
 function groupRows(group) {
   const lags = new Map(group.offsets.map((each) => [partitionName(each), each.lag]));
   const [members, pager] = paged(`members of ${group.name}`, group.members, 10);
+  const lagOf = (names) => {
+    const known = names.map((name) => lags.get(name) ?? null);
+    return isUnknown(group) || known.includes(null) ? null : known.reduce((sum, lag) => sum + lag, 0);
+  };
+  const processes = new Map(Object.entries(live.timeline?.member_ids ?? {})
+    .map(([process, id]) => [id, process]));
   const wide = (...children) => element("td", {colspan: 3}, ...children);
   return [
     element("tr", {class: "topic", "data-key": JSON.stringify([group.name])},
       wide(menuButton(["group", group.name], {class: "more"}, group.name), " ",
         element("span", {class: "quiet"}, [group.state, counted(group.members.length, "member"),
           `${group.protocol} protocol`, `coordinator ${brokerName(group.coordinator)}`]
-          .join(" · ")), pager),
-      numberCell(group.lag)),
+          .join(" · ")), unknownNote(group, "its coordinator is down"), pager),
+      numberCell(lagOf([...lags.keys()]))),
     ...members.map(({id, client_id: clientId, assignment}) => {
       const names = assignment.map(partitionName);
-      const known = names.map((name) => lags.get(name) ?? null).filter((lag) => lag !== null);
       return element("tr", {"data-key": JSON.stringify([group.name, id])},
-        element("td", {class: "mono bytes"}, id), element("td", {class: "bytes"}, clientId),
+        element("td", {class: "bytes", title: id}, processes.get(id) ?? id),
+        element("td", {class: "bytes"}, clientId),
         element("td", {class: "bytes"}, firstOf(names, 12) || "none"),
-        numberCell(known.length ? known.reduce((sum, lag) => sum + lag) : null));
+        numberCell(lagOf(names)));
     })];
 }
 
 function showTransactions() {
   const [shown, pager] = paged("transactions", live.cluster.transactions, 10);
   const rows = shown.map((each) => element("tr", {"data-key": each.transactional_id},
-    element("td", {class: "bytes"}, each.transactional_id), cell(each.state),
+    element("td", {class: "bytes"}, each.transactional_id),
+    cell(each.state, unknownNote(each, "its coordinator is down")),
     cell(brokerName(each.coordinator)), numberCell(each.producer_id),
     numberCell(each.producer_epoch),
-    cell(`${inSeconds(each.open_ms * 1e6)} of ${inSeconds(each.timeout_ms * 1e6, 0)}`),
+    cell(`${milliseconds(each.open_ms)} of ${milliseconds(each.timeout_ms)}`),
     element("td", {class: "bytes"}, firstOf(each.partitions.map(partitionName), 8))));
   patch(byId("transaction-list"), pager, rows.length
     ? table(["Transactional id", "State", "Coordinator", "#Producer id", "#Epoch", "Open for",
              "Partitions"], rows)
-    : quiet("No transaction is open."));
+    : quiet(lacksCoordinator(live.cluster, "transactions")
+      ? "The open transactions are unknown, because a coordinator is down."
+      : "No transaction is open."));
 }

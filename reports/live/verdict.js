@@ -14,7 +14,7 @@ function showVerdict() {
   patch(byId("story"), element("h1", {}, headline.line), ...paragraphs(headline.reasons),
     story.length ? element("ol", {class: "steps"}, story.map((step, i) => stepItem(step, i))) : "",
     ...adviceParagraphs(headline.advice), numbers(report));
-  patch(byId("checked"), `all were last checked at ${onClock(checked)}`);
+  patch(byId("checked"), `all were last checked at ${onClock(checked, 1)}`);
   if (!byId("properties").parentElement.open) return;
   // The events of a witness have no page to link to before the session ends.
   const properties = report.properties.map((each) => ({...each, witness: []}));

@@ -25,7 +25,6 @@ public:
         }
         take_witnesses(verdict);
         for (const std::uint64_t id : interest.events) take_around(id, interest.near);
-        for (const checkers::SubjectRange& subject : interest.subjects) search_for(subject);
     }
 
     /// Returns true if the frame must be searched, because it may contain wanted events whose ids
@@ -114,12 +113,15 @@ private:
         if (!filter || frame.first_id <= interest_.after) return false;
         if (filtered_ >= interest_.max_found) return false;
         if (filter->to && frame.from > *filter->to) return false;
+        if (filter->ids) {
+            const auto id = std::ranges::lower_bound(*filter->ids, frame.first_id);
+            if (id == filter->ids->end() || (next && *id >= next->first_id)) return false;
+        }
         return !filter->from || !next || next->from >= *filter->from;
     }
 
     bool has_subjects(const TraceFrames::Frame& frame, const TraceFrames::Frame* next) const {
         if (found_ >= interest_.max_found) return false;
-        if (!interest_.subjects.empty()) return true;
         const auto step =
             steps_.lower_bound(frame.first_id - std::min(frame.first_id, interest_.far));
         return step != steps_.end() && (!next || *step < next->first_id + interest_.far);

@@ -20,8 +20,6 @@ struct Interest {
     std::vector<std::uint64_t> events = {};
     /// If set, the witness of this guarantee is read instead of the main guarantee's witness.
     std::string property = {};
-    /// The whole trace is searched for events about these subjects.
-    std::vector<checkers::SubjectRange> subjects = {};
     /// The trace is searched for matching events whose id is greater than `after`.
     std::optional<EventFilter> filter = {};
     std::uint64_t after = 0;
@@ -32,9 +30,9 @@ struct Interest {
     /// Up to this many events before or after a witness event, we read only the events about the
     /// same subjects (such as records) as the witness.
     std::uint64_t far = 50'000;
-    /// The search stops after this many matches. Matches of `subjects` and of `filter` are counted
-    /// separately. The current frame of the trace file is always searched to its end, so the result
-    /// can have more matches.
+    /// The search stops after this many matches. Matches of the witness's subjects and of `filter`
+    /// are counted separately. The current frame of the trace file is always searched to its end,
+    /// so the result can have more matches.
     std::size_t max_found = 50'000;
 };
 

@@ -76,7 +76,7 @@ Assembly::Assembly(const TimelineSources& sources, const TimelineOptions& option
       selection_(selection),
       rows_(join_rows(sources.log, names_, selection)),
       shown_(selection.end - selection.begin) {
-    if (!sources.property && !sources.focus.has_records()) learn_sends();
+    if (!sources.property && !sources.focus.has_records() && !options.only) learn_sends();
 }
 
 // Fills `sends_` with the numbers of sends that had been invoked and acknowledged at each event.

@@ -10,6 +10,7 @@
 #include "reports/timeline/periods.h"
 #include "reports/timeline/selection.h"
 #include "reports/timeline/sources.h"
+#include "reports/words/sentences.h"
 
 namespace assize::reports {
 
@@ -143,7 +144,9 @@ std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t max
 std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdict& verdict,
                                      const TimelineOptions& options) {
     const Describer describer(log);
-    return make_timelines(TimelineSources(log, describer, verdict, options.subjects), options);
+    const checkers::Verdict none{};
+    return make_timelines(
+        TimelineSources(log, describer, options.only ? none : verdict, options.subjects), options);
 }
 
 std::vector<Timeline> make_timelines(const TimelineSources& sources,
@@ -151,6 +154,10 @@ std::vector<Timeline> make_timelines(const TimelineSources& sources,
     const Selection selection = Selector(sources, options).select();
     Timeline timeline = Assembly(sources, options, selection).assemble();
     timeline.title = title_of(sources.property, sources.focus);
+    if (options.only) {
+        timeline.about = listed(options.about);
+        timeline.title = "the events of " + timeline.about;
+    }
     if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
     return split_into_pages(timeline, std::max<std::size_t>(options.max_rows, 2));
 }

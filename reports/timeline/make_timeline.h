@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,6 +17,10 @@ namespace assize::reports {
 struct TimelineOptions {
     /// The subjects to show. If empty, the subjects of the verdict's main guarantee are shown.
     std::vector<checkers::SubjectRange> subjects = {};
+    /// If set, the timeline shows only the events with these ascending ids, and the faults between
+    /// them. With `all`, it has no further faults.
+    std::optional<std::vector<std::uint64_t>> only = std::nullopt;
+    std::vector<std::string> about = {};  // The names by which the user has selected `only`.
     std::optional<sim::Instant> from = std::nullopt;
     std::optional<sim::Instant> to = std::nullopt;  // Inclusive.
     /// If true, the timeline shows every event in its time range, not only the important events.

@@ -1,5 +1,7 @@
 #include "reports/timeline/process_spans.h"
 
+#include <algorithm>
+
 #include "model/events.h"
 #include "sim/events.h"
 
@@ -61,32 +63,24 @@ void take_decision(std::map<std::string, ProcessStatus>& all, const EventLog& lo
     }
 }
 
-}  // namespace
-
-void ProcessLife::take(std::string_view kind) {
-    if (kind == sim::ProcessStarted::kName || kind == sim::ProcessDied::kName)
-        *this = {.is_down = kind == sim::ProcessDied::kName};
-    if (kind == sim::ProcessPaused::kName || kind == sim::ProcessResumed::kName)
-        is_paused = kind == sim::ProcessPaused::kName;
-    if (kind == model::ControllerActivated::kName || kind == model::ControllerResigned::kName)
-        is_controller = kind == model::ControllerActivated::kName;
+bool changes_life(const EventLog& log, std::size_t event) {
+    return log.is<sim::ProcessStarted, sim::ProcessDied, sim::ProcessPaused, sim::ProcessResumed,
+                  model::ControllerActivated, model::ControllerResigned, model::ZabStateChanged>(
+        event);
 }
 
-std::map<std::string, std::vector<ProcessSpan>> process_spans(const EventLog& log,
-                                                              const Describer& describer,
-                                                              std::string_view partition) {
+bool changes_role(const EventLog& log, std::size_t event) {
+    return log.is<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
+                  model::PartitionChanged, model::PartitionAssigned, model::PartitionRevoked>(
+        event);
+}
+
+/// Requires: `events` is sorted, and its changes of roles concern one partition.
+ProcessSpans spans_after(const EventLog& log, const Describer& describer,
+                         const std::vector<std::size_t>& events) {
     std::map<std::string, ProcessStatus> statuses;
-    std::map<std::string, std::vector<ProcessSpan>> spans;
-    for (std::size_t i = 0; i < log.size(); ++i) {
-        const bool is_about_process =
-            log.is<sim::ProcessStarted, sim::ProcessDied, sim::ProcessPaused, sim::ProcessResumed,
-                   model::ControllerActivated, model::ControllerResigned, model::ZabStateChanged>(
-                i);
-        const bool is_about_role =
-            log.is<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
-                   model::PartitionChanged, model::PartitionAssigned, model::PartitionRevoked>(i);
-        if (!is_about_process && (!is_about_role || describer.partition_of(i) != partition))
-            continue;
+    ProcessSpans spans;
+    for (const std::size_t i : events) {
         const auto update_spans = [&](const std::string& name, const ProcessStatus& status) {
             const auto state = status.state(!describer.zookeeper().servers().empty());
             std::vector<ProcessSpan>& own = spans[name];
@@ -104,6 +98,47 @@ std::map<std::string, std::vector<ProcessSpan>> process_spans(const EventLog& lo
         }
     }
     return spans;
+}
+
+}  // namespace
+
+void ProcessLife::take(std::string_view kind) {
+    if (kind == sim::ProcessStarted::kName || kind == sim::ProcessDied::kName)
+        *this = {.is_down = kind == sim::ProcessDied::kName};
+    if (kind == sim::ProcessPaused::kName || kind == sim::ProcessResumed::kName)
+        is_paused = kind == sim::ProcessPaused::kName;
+    if (kind == model::ControllerActivated::kName || kind == model::ControllerResigned::kName)
+        is_controller = kind == model::ControllerActivated::kName;
+}
+
+ProcessSpans process_spans(const EventLog& log, const Describer& describer,
+                           std::string_view partition) {
+    std::vector<std::size_t> events;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (changes_life(log, i) ||
+            (changes_role(log, i) && describer.partition_of(i) == partition))
+            events.push_back(i);
+    }
+    return spans_after(log, describer, events);
+}
+
+std::map<std::string, ProcessSpans> process_spans_by_partition(const EventLog& log,
+                                                               const Describer& describer) {
+    std::map<std::string, std::vector<std::size_t>> lives;  // By process.
+    std::map<std::string, std::vector<std::size_t>> roles;  // By partition.
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        if (changes_life(log, i)) lives[std::string(log.process_of(i))].push_back(i);
+        if (changes_role(log, i)) roles[describer.partition_of(i)].push_back(i);
+    }
+    std::map<std::string, ProcessSpans> all;
+    for (auto& [partition, events] : roles) {
+        for (const auto& [process, spans] : spans_after(log, describer, events))
+            events.insert(events.end(), lives[process].begin(), lives[process].end());
+        std::ranges::sort(events);
+        all[partition] = spans_after(log, describer, events);
+    }
+    all[""] = process_spans(log, describer, "");
+    return all;
 }
 
 }  // namespace assize::reports

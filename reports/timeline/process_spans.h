@@ -30,11 +30,17 @@ struct ProcessSpan {
     std::int64_t leader_epoch;  // -1 unless the process leads the partition.
 };
 
+using ProcessSpans = std::map<std::string, std::vector<ProcessSpan>>;
+
 /// Returns the spans of each process, with its role for one partition. All views draw these spans.
 /// A broker is a leader while it acts as one, even after it has been replaced. The ISR is the one
 /// that the controller has decided on. A process has no span before its start.
-std::map<std::string, std::vector<ProcessSpan>> process_spans(const EventLog& log,
-                                                              const Describer& describer,
-                                                              std::string_view partition);
+ProcessSpans process_spans(const EventLog& log, const Describer& describer,
+                           std::string_view partition);
+
+/// Returns for each partition the spans of the processes that have a role for it at some time. The
+/// entry with the empty name has the spans of all processes, without their roles for partitions.
+std::map<std::string, ProcessSpans> process_spans_by_partition(const EventLog& log,
+                                                               const Describer& describer);
 
 }  // namespace assize::reports

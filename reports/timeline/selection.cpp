@@ -17,6 +17,8 @@ namespace assize::reports {
 
 namespace {
 
+constexpr std::size_t kPagesOfRecords = 5;
+
 bool is_world_event(std::string_view kind) {
     return kind.starts_with("rule_") || kind.starts_with("disk_fault_");
 }
@@ -53,9 +55,13 @@ std::vector<std::size_t> Selector::places_of(const Steps& steps) {
 Selection Selector::select() {
     Selection selection;
     find_window(selection);
-    choose(selection);
-    if (!options_.all) choose_affected_messages(selection);
-    if (shows_witness() && !options_.all) choose_lost_messages(selection);
+    if (options_.only) {
+        choose_followed(selection);
+    } else {
+        choose(selection);
+        if (!options_.all) choose_affected_messages(selection);
+        if (shows_witness() && !options_.all) choose_lost_messages(selection);
+    }
     if (!options_.all) fold_repeats(selection);
     if (!options_.all) make_room(selection);
     add_causes(selection);
@@ -68,7 +74,13 @@ void Selector::find_window(Selection& selection) const {
     const EventLog& log = sources_.log;
     std::size_t first = log.size();
     std::size_t last = 0;
-    if (shows_witness()) {
+    if (options_.only) {
+        for (const std::uint64_t id : *options_.only) {
+            const auto index = log.find(sim::EventId(id));
+            first = std::min(first, index.value_or(first));
+            last = index.value_or(last);
+        }
+    } else if (shows_witness()) {
         for (const auto& [index, step] : steps_) {
             first = std::min(first, index);
             last = std::max(last, index);
@@ -207,6 +219,28 @@ void Selector::choose(Selection& selection) const {
             shown.role = step->second.role;
         }
         selection.events.push_back(std::move(shown));
+    }
+}
+
+void Selector::choose_followed(Selection& selection) const {
+    const EventLog& log = sources_.log;
+    const auto is_followed = [&](std::size_t index) {
+        return std::ranges::binary_search(*options_.only, log[index].id.value());
+    };
+    std::size_t count = 0;
+    for (std::size_t i = selection.begin; i < selection.end; ++i) count += is_followed(i) ? 1U : 0U;
+    const bool shows_all = options_.all || count <= options_.max_rows;
+    for (std::size_t i = selection.begin; i < selection.end; ++i) {
+        const bool is_fault = !options_.all && log.is<model::FaultBegan, model::FaultEnded>(i);
+        if (!is_fault && !is_followed(i)) continue;
+        const EventWords* words = sources_.describer.words().find(i);
+        Weight weight = words ? words->weight : Weight::kNone;
+        // The events of single records make room for all others. A few out of very many say
+        // nothing.
+        if (words && words->scope == Scope::kRecords)
+            weight = count / kPagesOfRecords > options_.max_rows ? Weight::kNone : Weight::kLow;
+        if (shows_all) weight = Weight::kMust;
+        if (weight != Weight::kNone) selection.events.push_back({.index = i, .weight = weight});
     }
 }
 

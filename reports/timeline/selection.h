@@ -78,6 +78,7 @@ private:
     bool is_restart(std::size_t index) const;
     bool is_end_of_client(std::size_t index) const;
     void choose(Selection& selection) const;
+    void choose_followed(Selection& selection) const;
     void choose_affected_messages(Selection& selection) const;
     void choose_lost_messages(Selection& selection) const;
     void add_causes(Selection& selection) const;

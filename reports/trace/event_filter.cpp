@@ -15,9 +15,7 @@ public:
         : log_(log),
           filter_(filter),
           kinds_(names(filter.kinds)),
-          processes_(names(filter.processes)),
-          about_(log.name_of(filter.about)),
-          records_(log.name_of("records")) {}
+          processes_(names(filter.processes)) {}
 
     bool matches(std::size_t index) const {
         const EventLog::Event& event = log_[index];
@@ -29,7 +27,7 @@ public:
             (!event.process || !sim::contains(processes_, *event.process))) {
             return false;
         }
-        return filter_.about.empty() || is_about(index);
+        return !filter_.ids || std::ranges::binary_search(*filter_.ids, event.id.value());
     }
 
 private:
@@ -41,21 +39,10 @@ private:
         return names;
     }
 
-    bool is_about(std::size_t index) const {
-        return std::ranges::any_of(log_.subjects_of(index), [&](const EventLog::Subject& subject) {
-            if (!about_ || subject.name != *about_) return false;
-            if (!filter_.offset) return true;
-            return subject.kind == records_ && subject.begin <= *filter_.offset &&
-                   *filter_.offset < subject.end;
-        });
-    }
-
     const EventLog& log_;
     const EventFilter& filter_;
     const std::vector<EventLog::Name> kinds_;
     const std::vector<EventLog::Name> processes_;
-    const std::optional<EventLog::Name> about_;
-    const std::optional<EventLog::Name> records_;
 };
 
 bool touch(std::span<const EventLog::Subject> some, std::span<const EventLog::Subject> others) {

@@ -14,10 +14,8 @@ namespace assize::reports {
 struct EventFilter {
     std::vector<std::string> kinds = {};      // The accepted event kinds. Empty accepts all.
     std::vector<std::string> processes = {};  // The accepted processes. Empty accepts all.
-    /// If not empty, an event must be about the subject with this name, such as "orders-0".
-    std::string about = {};
-    /// If set, the offset range that an event is about must include this offset.
-    std::optional<std::int64_t> offset = {};
+    /// If set, the ids of the accepted events, in ascending order (see reports/about/followed.h).
+    std::optional<std::vector<std::uint64_t>> ids = {};
     std::optional<sim::Instant> from = {};
     std::optional<sim::Instant> to = {};  // Inclusive.
     bool changed = false;                 // If true, only events that changed some state match.

@@ -81,6 +81,13 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
     return read_events(origin, verdict, interest);
 }
 
+sim::Result<reports::Followed, std::string> follow_in(const SavedRun& run,
+                                                      const std::vector<std::string>& texts) {
+    auto followed = reports::follow(run.log, texts);
+    if (!followed) return sim::Failure(why_no_trace(run.log.origin().file, followed.error()));
+    return std::move(*followed);
+}
+
 std::optional<LoadError> reject_unrepeatable_run(const fs::path& folder) {
     std::error_code ignored;
     const fs::path plan = folder / kPlanFile;

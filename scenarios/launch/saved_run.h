@@ -3,7 +3,9 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "reports/about/followed.h"
 #include "reports/outline/excerpt.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
@@ -39,6 +41,11 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const std::filesystem:
 sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::Origin& origin,
                                                        const checkers::Verdict& verdict,
                                                        const reports::Interest& interest = {});
+
+/// Returns the events about the named things, as reports::follow() does. Fails in the same way as
+/// read_saved_run().
+sim::Result<reports::Followed, std::string> follow_in(const SavedRun& run,
+                                                      const std::vector<std::string>& texts);
 
 /// Returns the path of a plan, given the plan itself or the folder of a run.
 std::string plan_path_of(const std::string& run_or_plan);

@@ -14,7 +14,7 @@ from pathlib import Path
 USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 COMPILED = ["kernel", "cluster", "checkers", "timeline", "serve", "audit", "proxy", "kafka",
             "systematic"]
-SCRIPTS = ["commands", "hunt", "scale", "service", "systems", "virtual"]
+SCRIPTS = ["commands", "hunt", "page", "scale", "service", "systems", "virtual"]
 
 
 def fail(code: int, message: str):

@@ -94,21 +94,6 @@ std::optional<SplitKeys> find_split_keys(const Ledger& ledger) {
     return found.keys > 0 ? std::optional(found) : std::nullopt;
 }
 
-std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
-    std::map<std::string, FailedSends> by_error;
-    for (const ErrorSummary& each : errors) {
-        if (each.request != "send" || each.outcome == "ok") continue;
-        FailedSends& failed = by_error[each.error];
-        failed.error = each.error;
-        failed.records += each.applied + each.not_applied + each.undecided;
-        failed.in_log += each.applied;
-    }
-    std::vector<FailedSends> all;
-    for (auto& [error, failed] : by_error) all.push_back(std::move(failed));
-    sim::stable_sort(all, std::greater(), &FailedSends::records);
-    return all;
-}
-
 template <class Setup>
 std::vector<std::string> find_restart_loops(const std::vector<Setup>& all, const RunState& run) {
     std::vector<std::string> names;
@@ -139,6 +124,21 @@ std::map<std::string, std::string> find_stopped_clients(const RunState& run,
 
 }  // namespace
 
+std::vector<FailedSends> failed_sends_in(const std::vector<ErrorSummary>& errors) {
+    std::map<std::string, FailedSends> by_error;
+    for (const ErrorSummary& each : errors) {
+        if (each.request != "send" || each.outcome == "ok") continue;
+        FailedSends& failed = by_error[each.error];
+        failed.error = each.error;
+        failed.records += each.applied + each.not_applied + each.undecided;
+        failed.in_log += each.applied;
+    }
+    std::vector<FailedSends> all;
+    for (auto& [error, failed] : by_error) all.push_back(std::move(failed));
+    sim::stable_sort(all, std::greater(), &FailedSends::records);
+    return all;
+}
+
 void ImpactCollector::on_event(const Events& event) {
     faults_.on_event(event);
     latencies_.on_event(event);
@@ -156,7 +156,7 @@ void ImpactCollector::on_event(const Events& event) {
 
 RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) const {
     RunImpact run_impact;
-    run_impact.failed = failed_sends(verdict.errors);
+    run_impact.failed = failed_sends_in(verdict.errors);
     count_sends(run_impact, run, times_);
     run_impact.split_keys = find_split_keys(ledger_);
     run_impact.outages = outages_.summarize();

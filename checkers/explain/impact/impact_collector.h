@@ -23,6 +23,9 @@
 
 namespace assize::checkers {
 
+/// Returns the sends that did not succeed by their error, the most frequent error first.
+std::vector<FailedSends> failed_sends_in(const std::vector<ErrorSummary>& errors);
+
 /// Adds up the times for which clients had to wait because of their quotas.
 class Throttling {
 public:

@@ -21,6 +21,23 @@ constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
 constexpr std::size_t kEarlierStatesKept = 8;
 
+/// Returns the transactional id of the first transaction that has a record at `from` or later in
+/// the partition, and that was not aborted. Returns an empty string if there is none.
+std::string first_unaborted_id(const state::Ledger& ledger, std::uint32_t partition,
+                               std::int64_t from) {
+    std::string id;
+    ledger.record_index().offsets(partition).for_each_in(
+        from, INT64_MAX, [&](std::int64_t, const state::OffsetRow& row) {
+            if (!id.empty() || !row.send.known()) return;
+            const std::uint32_t number = ledger.sends().at(row.send).transaction;
+            if (number == kNoNumber) return;
+            const state::Transaction& transaction = ledger.transactions().all()[number];
+            if (!transaction.is_reported(state::Transaction::End::kAbort))
+                id = ledger.word(transaction.id);
+        });
+    return id;
+}
+
 }  // namespace
 
 void TransactionsClose::on_event(const Events& event) {
@@ -130,7 +147,6 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
     for (std::uint32_t i = 0; i < ledger_.record_index().partitions(); ++i) {
         const std::int64_t first = ledger_.logs().at(i).stable_end;
         sim::EventId waiting = state::kNoEvent;
-        std::string blocking_id;  // Of the first transaction from there on that was not aborted.
         ledger_.record_index().offsets(i).for_each_in(
             first, INT64_MAX, [&](std::int64_t, const state::OffsetRow& row) {
                 const state::TransactionFate fate = ledger_.fate_of(row);
@@ -138,15 +154,10 @@ Findings TransactionsClose::seen_by_reader(const RunState& run) const {
                                     fate == state::TransactionFate::kNone;
                 if (is_due && row.fate == state::OffsetFate::kRead && waiting == state::kNoEvent)
                     waiting = ledger_.sends().at(row.send).invoked;
-                if (!blocking_id.empty() || !row.send.known()) return;
-                const std::uint32_t number = ledger_.sends().at(row.send).transaction;
-                if (number == kNoNumber) return;
-                const state::Transaction& transaction = ledger_.transactions().all()[number];
-                if (!transaction.is_reported(state::Transaction::End::kAbort))
-                    blocking_id = ledger_.word(transaction.id);
             });
         if (waiting == state::kNoEvent) continue;
         const std::string& name = ledger_.partition_name(i);
+        const std::string blocking_id = first_unaborted_id(ledger_, i, first);
         const auto describe = [name, first, waiting, &run](PropertyVerdict& verdict) {
             verdict.summary = fmt::format(
                 "a transaction never ends, and blocks read_committed consumers of {} at offset {}",

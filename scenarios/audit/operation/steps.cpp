@@ -219,10 +219,10 @@ private:
             return;
         }
         add_risks_of_target(index, original, target);
+        const BrokerIds stopped = stopped_among(joining);
         // With ZooKeeper, Kafka rejects such a move. Source: KafkaController.validateReplicas.
-        if (BrokerIds stopped = stopped_among(joining); state_.has_zookeeper && !stopped.empty()) {
-            step().risks.push_back(
-                {Risk::Kind::kStuck, index, std::move(stopped), count_ids(partition.isr)});
+        if (state_.has_zookeeper && !stopped.empty()) {
+            add_stuck_move(index, stopped);
             return;
         }
         const BrokerIds during = joined(target, leaving);
@@ -231,7 +231,7 @@ private:
                    : sim::contains(leaving, id) ? ReplicaRole::kLeaves
                                                 : ReplicaRole::kStays;
         });
-        const bool is_stuck = add_risk_of_waiting(index, target, joining, leaving);
+        const bool is_stuck = add_risk_of_waiting(index, target, joining, leaving, stopped);
         BrokerIds isr = partition.isr;
         for (const std::int32_t id : joining) {
             if (!partition.leader || !state_.nodes.at(id).is_running) continue;
@@ -275,13 +275,12 @@ private:
         }
     }
 
-    /// Returns true if the move never ends.
+    /// Returns true if the move never ends. `awaited` has the joining brokers that are stopped.
     /// Source: PartitionReassignmentReplicas.maybeCompleteReassignment;
     /// KafkaController.isReassignmentComplete.
     bool add_risk_of_waiting(std::uint32_t index, const BrokerIds& target, const BrokerIds& joining,
-                             const BrokerIds& leaving) {
+                             const BrokerIds& leaving, BrokerIds awaited) {
         const PartitionOfCluster& partition = state_.partitions[index];
-        BrokerIds awaited = stopped_among(joining);
         const BrokerIds behind = without(without(target, joining), partition.isr);
         const auto& release = state_.release;
         const bool has_old_rule = release >= KafkaVersion{3, 8} && release < KafkaVersion{4, 3};
@@ -302,8 +301,13 @@ private:
             result_.bugs["reassignment-drops-isr"].push_back(index);
         const bool keeps_isr = !joining.empty() || count_without(partition.isr, leaving) > 0;
         if (awaited.empty() && partition.leader && keeps_isr && !is_endless) return false;
-        step().risks.push_back({Risk::Kind::kStuck, index, awaited, count_ids(partition.isr)});
+        add_stuck_move(index, awaited);
         return true;
+    }
+
+    void add_stuck_move(std::uint32_t index, const BrokerIds& awaited) {
+        step().risks.push_back(
+            {Risk::Kind::kStuck, index, awaited, count_ids(state_.partitions[index].isr)});
     }
 
     /// New replicas raise the minimum ISR before they are in sync, if there were fewer replicas

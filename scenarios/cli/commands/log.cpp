@@ -1,4 +1,5 @@
 #include "scenarios/cli/command.h"
+#include "scenarios/cli/inspect/about_option.h"
 #include "scenarios/cli/inspect/events.h"
 
 namespace assize::scenarios {
@@ -22,9 +23,7 @@ void add_log(Command& command) {
         .repeatable("--process", "NAME[,NAME]", options.processes,
                     "Show only the events of these processes, such as broker-1")
         ->delimiter(',');
-    command.option("--about", "WHAT", options.about,
-                   "Show only the events about a partition, such as orders-0, or about one of its "
-                   "offsets, such as orders-0@41");
+    command.repeatable("--about", "WHAT", options.about, kAboutHelp);
     command.option("--from", "TIME", options.from,
                    "Start at this time, such as 2.9s. A number without a unit is in ms");
     command.option("--to", "TIME", options.to, "Stop at this time");

@@ -1,5 +1,6 @@
 #include "scenarios/cli/inspect/timeline.h"
 #include "scenarios/cli/command.h"
+#include "scenarios/cli/inspect/about_option.h"
 
 namespace assize::scenarios {
 
@@ -10,9 +11,7 @@ void add_timeline(Command& command) {
     command.outputs["--out"] = OutputKind::kTimeline;
     command.repeatable("-o,--out", "FILE", options.outputs,
                        "Output file (default: standard output): " + timeline_suffixes());
-    command.repeatable(
-        "--about", "WHAT", options.slices,
-        "Show only events about orders-0, orders-0@41, producer-1/41 or /controller");
+    command.repeatable("--about", "WHAT", options.about, kAboutHelp);
     command.option("--view", "VIEW", options.view,
                    "story (the default), messages (a message diagram), or causes (a graph)");
     command.option("--property", "NAME", options.property, "Show the violation of this guarantee");

@@ -13,6 +13,7 @@
 #include "reports/trace/replica_state.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/quoting.h"
+#include "scenarios/cli/inspect/about_option.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/launch/saved_run.h"
@@ -25,16 +26,6 @@ namespace assize::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-// Parses "orders-0" or "orders-0@41".
-std::optional<std::string> take_about(const std::string& about, reports::EventFilter& filter) {
-    const std::size_t at = about.rfind('@');
-    filter.about = about.substr(0, at);
-    if (at == about.npos) return std::nullopt;
-    filter.offset = sim::parse_number<std::int64_t>(about.substr(at + 1));
-    if (filter.offset && !filter.about.empty()) return std::nullopt;
-    return fmt::format("--about is '{}'; use orders-0 or orders-0@41", about);
-}
 
 std::optional<std::string> check_kinds(const std::vector<std::string>& kinds) {
     const std::vector<std::string>& known = names_of_event_kinds();
@@ -269,15 +260,20 @@ ExitCode run_log(LogOptions options, const CommonOptions& common) {
     const sim::Instant zero = time_zero_of(runs.front());
     reports::EventFilter filter{
         .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
-    for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
-                                parse_time_option("--from", options.from, zero, filter.from),
-                                parse_time_option("--to", options.to, zero, filter.to)}) {
+    for (const auto& failure :
+         {check_kinds(options.kinds), parse_time_option("--from", options.from, zero, filter.from),
+          parse_time_option("--to", options.to, zero, filter.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     const auto run = read_saved_run(runs.front());
     if (!run) return print_error(ExitCode::kBadInput, run.error());
     if (const auto failure = check_processes(options.processes, run->log)) {
         return print_error(ExitCode::kUsage, *failure);
+    }
+    if (!options.about.empty()) {
+        auto followed = follow_about_option(*run, options.about);
+        if (!followed) return followed.error();
+        filter.ids = std::move(followed->events);
     }
     return print_log(*run, filter, common.json);
 }

@@ -22,7 +22,7 @@ struct LogOptions {
     std::vector<std::string> words;
     std::vector<std::string> kinds;
     std::vector<std::string> processes;
-    std::string about;
+    std::vector<std::string> about;
     std::string from;
     std::string to;
     bool changed = false;

@@ -20,6 +20,7 @@
 #include "reports/timeline/make_timeline.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/quoting.h"
+#include "scenarios/cli/inspect/about_option.h"
 #include "scenarios/cli/inspect/events.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
@@ -29,7 +30,6 @@
 #include "scenarios/plan/suggest.h"
 #include "scenarios/run/output.h"
 #include "sim/native/os/subprocess.h"
-#include "sim/numbers.h"
 #include "sim/quoting.h"
 
 namespace assize::scenarios {
@@ -99,15 +99,16 @@ std::string pages_as_text(const std::vector<reports::Timeline>& pages,
 /// gets one file for each page, such as x-1of3.svg. Appends the paths to `written`.
 sim::Result<void, std::string> write_pages(const std::string& path, const SavedRun& run,
                                            const std::vector<reports::Timeline>& pages,
-                                           const reports::TextOptions& text,
+                                           const TimelineRequest& request,
                                            std::vector<std::string>& written) {
     const Format format = timeline_format_of(path).value_or(Format::kText);
-    if (format == Format::kText) return write_timeline(path, pages_as_text(pages, text), written);
+    if (format == Format::kText)
+        return write_timeline(path, pages_as_text(pages, request.text), written);
     if (format == Format::kHtml)
         return write_timeline(
             path,
             reports::html_report(run.summary, run.log,
-                                 plan_without_secrets(without_checksum(run.plan))),
+                                 plan_without_secrets(without_checksum(run.plan)), request.about),
             written);
     remove_pages(path);
     for (const reports::Timeline& page : pages) {
@@ -124,83 +125,14 @@ sim::Result<void, std::string> write_pages(const std::string& path, const SavedR
 }
 
 using Json = nlohmann::ordered_json;
-using checkers::SubjectRange;
 
 constexpr std::size_t kMinWidth = 40;
-
-std::optional<std::int64_t> number_in(std::string_view text) {
-    const auto number = sim::parse_number<std::int64_t>(text);
-    return number >= 0 ? number : std::nullopt;
-}
-
-// Parses "orders-0" (a partition), "orders-0@41" or "orders-0@41..43" (its records),
-// "producer-1/41" (a send), or "/controller" (a znode).
-std::optional<SubjectRange> slice_in(const std::string& text) {
-    if (text.starts_with('/')) return SubjectRange{"znode", text, 0, 1};
-    const std::size_t slash = text.rfind('/');
-    const std::size_t at = text.rfind('@');
-    if (slash != text.npos) {
-        const auto send = number_in(std::string_view(text).substr(slash + 1));
-        if (!send) return std::nullopt;
-        return SubjectRange{"send", text.substr(0, slash), *send, *send + 1};
-    }
-    if (at == text.npos) {
-        if (text.empty()) return std::nullopt;
-        return SubjectRange{"leader_epoch", text, 0, std::numeric_limits<std::int64_t>::max()};
-    }
-    const std::string_view offsets = std::string_view(text).substr(at + 1);
-    const std::size_t dots = offsets.find("..");
-    const auto first = number_in(offsets.substr(0, dots));
-    const auto last = dots == offsets.npos ? first : number_in(offsets.substr(dots + 2));
-    if (!first || !last || *last < *first || at == 0) return std::nullopt;
-    return SubjectRange{"records", text.substr(0, at), *first, *last + 1};
-}
-
-std::optional<std::string> take_slices(const std::vector<std::string>& texts,
-                                       std::vector<SubjectRange>& slices) {
-    for (const std::string& text : texts) {
-        const auto slice = slice_in(text);
-        if (!slice) {
-            return fmt::format(
-                "--about is '{}'; use a value such as orders-0, orders-0@41, orders-0@41..43, or "
-                "producer-1/41",
-                text);
-        }
-        slices.push_back(*slice);
-    }
-    return std::nullopt;
-}
 
 std::optional<std::string> check_outputs(const std::vector<std::string>& outputs) {
     for (const std::string& path : outputs) {
         if (timeline_format_of(path)) continue;
         return fmt::format("'{}' has no known format; use a file name that ends in {}", path,
                            timeline_suffixes());
-    }
-    return std::nullopt;
-}
-
-// Returns an error if an --about option names a partition or producer that appears in no event of
-// the run.
-std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
-                                        const reports::EventLog& log) {
-    for (const SubjectRange& slice : slices) {
-        const std::string kind = slice.kind == "leader_epoch" ? "records" : slice.kind;
-        std::set<std::string> known;
-        for (std::size_t i = 0; i < log.size(); ++i) {
-            for (const auto& subject : log.subjects_of(i)) {
-                if (log.text(subject.kind) == kind) known.emplace(log.text(subject.name));
-            }
-        }
-        // For a long run, `log` is only an excerpt, and may omit all events about a partition's
-        // records. In that case, accept any name that occurs in the excerpt.
-        if (known.contains(slice.name) || (log.outline() && log.name_of(slice.name))) continue;
-        if (known.empty()) {
-            return fmt::format("no event of this run is about '{}', or any {}", slice.name, kind);
-        }
-        return fmt::format("no event of this run is about '{}'{}; they are about {}", slice.name,
-                           did_you_mean(slice.name, {known.begin(), known.end()}),
-                           fmt::join(known, ", "));
     }
     return std::nullopt;
 }
@@ -239,7 +171,7 @@ ExitCode tell(const TimelineRequest& request, const SavedRun& run,
               const std::vector<reports::Timeline>& pages, const CommonOptions& common) {
     std::vector<std::string> written;
     for (const std::string& path : request.outputs) {
-        const auto done = write_pages(path, run, pages, request.text, written);
+        const auto done = write_pages(path, run, pages, request, written);
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
@@ -324,12 +256,27 @@ ExitCode draw_causes(const TimelineRequest& request, const CommonOptions& common
     return ExitCode::kHeld;
 }
 
-reports::Interest interest_of(const TimelineRequest& request,
-                              const reports::TimelineOptions& options) {
-    reports::Interest interest{.property = request.property, .subjects = options.subjects};
-    if (options.from || options.to)
-        interest.filter = reports::EventFilter{.from = options.from, .to = options.to};
-    return interest;
+/// Reads the run with the events that the options ask for, and adds those of --about to `options`.
+sim::Result<SavedRun, ExitCode> read_for_diagram(const TimelineRequest& request,
+                                                 reports::TimelineOptions& options) {
+    const auto read = [&]() -> sim::Result<SavedRun, ExitCode> {
+        reports::Interest interest{.property = request.property};
+        if (options.from || options.to || options.only)
+            interest.filter = {.ids = options.only, .from = options.from, .to = options.to};
+        auto run = read_saved_run(request.run, interest);
+        if (!run) return sim::Failure(print_error(ExitCode::kBadInput, run.error()));
+        return std::move(*run);
+    };
+    SavedRun run = TRY(read());
+    if (request.about.empty()) return run;
+    reports::Followed followed = TRY(follow_about_option(run, request.about));
+    options.subjects = std::move(followed.subjects);
+    options.only = std::move(followed.events);
+    options.about = request.about;
+    for (const std::string& text : request.about)
+        options.command += " --about " + reports::for_shell(text);
+    if (run.log.outline()) return read();
+    return run;
 }
 
 }  // namespace
@@ -354,10 +301,9 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
                         ? std::numeric_limits<std::size_t>::max() / 2
                         : request.rows,
         .command = fmt::format("assize timeline {} --all", reports::for_shell(request.run))};
-    for (const auto& failure :
-         {check_outputs(request.outputs), take_slices(request.slices, options.subjects),
-          parse_time_option("--from", request.from, zero, options.from),
-          parse_time_option("--to", request.to, zero, options.to)}) {
+    for (const auto& failure : {check_outputs(request.outputs),
+                                parse_time_option("--from", request.from, zero, options.from),
+                                parse_time_option("--to", request.to, zero, options.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     // Printed times omit the nanoseconds. Round --to up, so that it includes every event that is
@@ -371,12 +317,10 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
                                                          request.text.width, kMinWidth));
     }
     if (request.rows < 2) return print_error(ExitCode::kUsage, "the minimum of --rows is 2");
-    auto run = read_saved_run(request.run, interest_of(request, options));
-    if (!run) return print_error(ExitCode::kBadInput, run.error());
-    for (const auto& failure : {check_slices(options.subjects, run->log),
-                                keep_property(request.property, run->summary.verdict)}) {
-        if (failure) return print_error(ExitCode::kUsage, *failure);
-    }
+    auto run = read_for_diagram(request, options);
+    if (!run) return run.error();
+    if (const auto failure = keep_property(request.property, run->summary.verdict))
+        return print_error(ExitCode::kUsage, *failure);
     options.target = run->summary.target_name();
     return tell(request, *run, reports::make_timelines(run->log, run->summary.verdict, options),
                 common);

@@ -15,7 +15,7 @@ struct TimelineRequest {
     std::string run;
     std::string view;  // If empty, the other options determine the view.
     std::vector<std::string> outputs;
-    std::vector<std::string> slices;
+    std::vector<std::string> about;
     std::string property;
     std::string from;
     std::string to;

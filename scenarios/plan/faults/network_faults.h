@@ -75,10 +75,13 @@ struct Ring {
     bool operator==(const Ring&) const = default;
 };
 
+inline constexpr char kBothWaysMeaning[] =
+    "also affects the messages from 'to' to 'from'; default: false";
+
 struct SlowLink {
     static constexpr FaultKind kKind{
         .name = "slow_link",
-        .meaning = "messages between two sides take longer, or have less bandwidth",
+        .meaning = "messages from one side to the other take longer, or have less bandwidth",
         .example = R"(slow_link = { from = ["clients"], to = ["brokers"], by = "50ms" })",
         .area = FaultArea::kNetwork,
         .lasting = Lasting::kUntilEnd,
@@ -90,12 +93,14 @@ struct SlowLink {
     std::vector<Target> to;
     sim::Duration by = sim::Duration::zero();
     std::int64_t bandwidth_divisor = 1;
+    bool both_ways = false;
     static void keys(auto add) {
         add(Key<&SlowLink::from, as::Targets>{"from", "one side", kRequired});
         add(Key<&SlowLink::to, as::Targets>{"to", "the other side", kRequired});
         add(Key<&SlowLink::by, as::Duration<0, kHour>>{"by", "the additional latency"});
         add(Key<&SlowLink::bandwidth_divisor, as::Number<std::int64_t, 1, 1'000'000>>{
             "bandwidth_divisor", "the divisor of the bandwidth; default: 1"});
+        add(Key<&SlowLink::both_ways, as::Flag>{"both_ways", kBothWaysMeaning});
     }
     KeyErrors errors() const {
         if (by > sim::Duration::zero() || bandwidth_divisor > 1) return {};
@@ -107,7 +112,7 @@ struct SlowLink {
 struct Stall {
     static constexpr FaultKind kKind{
         .name = "stall",
-        .meaning = "messages between two sides wait until the end",
+        .meaning = "messages from one side to the other wait until the end",
         .example = R"(stall = { from = ["broker-1"], to = ["controllers"] })",
         .area = FaultArea::kNetwork,
         .lasting = Lasting::kUntilEnd,
@@ -117,9 +122,11 @@ struct Stall {
         .on_kafka = on_kafka::kSupported};
     std::vector<Target> from;
     std::vector<Target> to;
+    bool both_ways = false;
     static void keys(auto add) {
         add(Key<&Stall::from, as::Targets>{"from", "one side", kRequired});
         add(Key<&Stall::to, as::Targets>{"to", "the other side", kRequired});
+        add(Key<&Stall::both_ways, as::Flag>{"both_ways", kBothWaysMeaning});
     }
     bool operator==(const Stall&) const = default;
 };

@@ -92,6 +92,22 @@ Effect rule_between(const World& world, const Sides& sides, FaultDescription wha
     return effect;
 }
 
+/// Like rule_between(), for a `Rule` that affects one direction. It installs one for each
+/// direction.
+template <class Rule, class... Args>
+Effect rules_both_ways(const World& world, const Sides& sides, FaultDescription what,
+                       Args... args) {
+    const sim::HostSet from = world.hosts(sides.from);
+    const sim::HostSet to = world.hosts(sides.to);
+    Effect effect = of_rules(world, sides.both(), std::move(what), [=] {
+        auto rules = one_rule<Rule>(from, to, args...)();
+        rules.push_back(std::make_unique<Rule>(to, from, args...));
+        return rules;
+    });
+    effect.sides = {sides.from, sides.to};
+    return effect;
+}
+
 constexpr FaultWords kOneWayCutWords{"cut {$1} -> {$2}", "network partition",
                                      "the network drops all traffic from $1 to $2(for)"};
 constexpr FaultWords kCutWords{"cut {$1} | {$2}", "network partition",
@@ -147,6 +163,8 @@ EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
 
 constexpr FaultWords kSlowLinkWords{"slow {$1} -> {$2}$3", "slow network",
                                     "the network slows the traffic from $1 to $2$3(for)"};
+constexpr FaultWords kSlowBothWaysWords{"slow {$1} <-> {$2}$3", "slow network",
+                                        "the network slows the traffic between $1 and $2$3(for)"};
 
 EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, slow.from, slow.to));
@@ -157,18 +175,23 @@ EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     }
     const sim::Slowdown slowdown{.extra_latency = slow.by,
                                  .bandwidth_divisor = slow.bandwidth_divisor};
-    return rule_between<sim::SlowLink>(
-        tools.world, sides,
-        described(kSlowLinkWords, in_words(sides.from), in_words(sides.to), how), slowdown);
+    const FaultDescription what = described(slow.both_ways ? kSlowBothWaysWords : kSlowLinkWords,
+                                            in_words(sides.from), in_words(sides.to), how);
+    return slow.both_ways ? rules_both_ways<sim::SlowLink>(tools.world, sides, what, slowdown)
+                          : rule_between<sim::SlowLink>(tools.world, sides, what, slowdown);
 }
 
 constexpr FaultWords kStallWords{"stall {$1} -> {$2}", "stalled network",
                                  "the network holds all traffic from $1 to $2(for)"};
+constexpr FaultWords kStallBothWaysWords{"stall {$1} <-> {$2}", "stalled network",
+                                         "the network holds all traffic between $1 and $2(for)"};
 
 EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, stall.from, stall.to));
-    return rule_between<sim::Stall>(
-        tools.world, sides, described(kStallWords, in_words(sides.from), in_words(sides.to)));
+    const FaultDescription what = described(stall.both_ways ? kStallBothWaysWords : kStallWords,
+                                            in_words(sides.from), in_words(sides.to));
+    return stall.both_ways ? rules_both_ways<sim::Stall>(tools.world, sides, what)
+                           : rule_between<sim::Stall>(tools.world, sides, what);
 }
 
 constexpr FaultWords kRefuseWords{"refuse to connect to $1", "refused connections",

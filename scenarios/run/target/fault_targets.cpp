@@ -35,6 +35,7 @@ NamesResult holders_of(const World& world, const format::TargetText& role) {
     using enum format::TargetText::Kind;
     const std::string partition = to_string(*role.partition);
     const auto* state = world.registration(*role.partition);
+    if (!world.cluster().image()) return nobody("there is no active controller");
     if (!state) return nobody(partition + " does not exist");
     if (role.kind == kIsr) return names_of(world, state->isr);
     if (!state->leader) return nobody(partition + " has no leader");

@@ -102,9 +102,8 @@ std::string text_in_map(const CaseEffect& effect) {
         parts.push_back(count_of(effect.failed_sends, "error"));
     }
     if (parts.empty()) parts.emplace_back("ok");
-    const sim::Duration second = sim::Duration::seconds(1);
     if (effect.outage > sim::Duration::zero())
-        parts.push_back(fmt::format("{} s", (effect.outage + second / 2) / second));
+        parts.push_back(reports::short_duration(effect.outage));
     return fmt::format("{}", fmt::join(parts, ", "));
 }
 
@@ -171,6 +170,7 @@ FaultMapTable fault_map_after(const CaseResults& results, std::int64_t after) {
                                     effect.is_tried() && group->tried < group->cases ? "*" : "");
             cell.command = command_of_case(results, group->worst);
             cell.tone = tone_in_map(effect);
+            cell.is_untried = !effect.is_tried();
         }
     }
     return map;

@@ -483,6 +483,7 @@ private:
         document_.paragraph(fmt::format(
             "The runs reached {} of {} races between a step and a change.", reached, all));
         document_.heading("Races that no run reached", Document::Level::kDetail);
+        document_.leave_off_paper();
         document_.table({"step", "changes"}, std::move(rows));
     }
 
@@ -509,6 +510,7 @@ private:
             grouped(result_.last_new_run)));
         add_races();
         document_.heading("Rare states that no run reached", Document::Level::kDetail);
+        document_.leave_off_paper();
         std::vector<Document::Row> rows;
         for (const Probe& each : missing_probes(result_))
             rows.push_back({std::string(each.name), std::string(each.meaning)});

@@ -28,14 +28,11 @@ TEST(EventFilter, all_that_is_asked_for_must_hold) {
     using Ids = std::vector<std::uint64_t>;
     EXPECT_EQ(ids(log, matching(log, {.kinds = {"log_truncated", "isr_committed"}})),
               (Ids{28, 38}));
-    EXPECT_EQ(ids(log, matching(log, {.about = "orders-0", .offset = 41})),
-              (Ids{26, 29, 30, 38, 39}));
-    EXPECT_EQ(
-        ids(log, matching(log, {.processes = {"broker-1"}, .about = "orders-0", .offset = 41})),
-        (Ids{29, 38}));
+    EXPECT_EQ(ids(log, matching(log, {.processes = {"broker-1"}, .ids = Ids{26, 29, 30, 38}})),
+              (Ids{29, 38}));
     EXPECT_EQ(ids(log, matching(log, {.from = at_ms(2940), .to = at_ms(2943)})), (Ids{36, 37}));
     EXPECT_TRUE(matching(log, {.kinds = {"no_such_kind"}}).empty());
-    EXPECT_TRUE(matching(log, {.about = "orders-7"}).empty());
+    EXPECT_TRUE(matching(log, {.ids = Ids{}}).empty());
 }
 
 TEST(EventFilter, neighbours_are_the_nearest_about_the_same) {

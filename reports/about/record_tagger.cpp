@@ -77,8 +77,9 @@ void RecordTagger::on_client(const EventLog& log, std::size_t index) {
     const std::optional<EventTag> record =
         value ? std::optional(EventTag::one(names_.of(value->name), value->range.begin))
               : std::nullopt;
-    if (record && !log.is<model::SendInvoked, model::SendEnded>(index)) tags_.push_back(*record);
-    tag(sends);
+    if (record) tags_.push_back(*record);
+    // A transformation is also about the record that it sends.
+    if (!record || log.is<model::RecordTransformed>(index)) tag(sends);
 
     const std::string_view name = log.text(index, "partition").value_or("");
     if (name.empty()) return;
@@ -89,6 +90,7 @@ void RecordTagger::on_client(const EventLog& log, std::size_t index) {
             std::move(sends);
     } else if (record && offset >= 0) {
         on_seen(partition, *offset, *record);
+        if (!log.is<model::SendEnded>(index)) on_progress(log, index, partition, *offset);
     } else if (sends.empty()) {
         on_position(log, index, partition);
     }
@@ -108,6 +110,14 @@ void RecordTagger::on_seen(Partition& partition, std::int64_t offset, const Even
         write(partition, topic, {offset, offset + 1, partition.leader_epoch});
     }
     join(send, entries.front());
+}
+
+void RecordTagger::on_progress(const EventLog& log, std::size_t index, Partition& partition,
+                               std::int64_t offset) {
+    Reader& reader = partition.readers[std::string(log.process_of(index))];
+    const auto group = log.text(index, "group");
+    (group ? reader.processed : reader.read) = offset + 1;
+    if (group) reader.group = *group;
 }
 
 /// Tags an event that has only offsets. A commit or a seek concerns the records that it passes.
@@ -183,9 +193,17 @@ void RecordTagger::on_replica(const EventLog& log, std::size_t index, Partition&
     if (log.is<LogSetAside>(index)) replica = {};
 }
 
-/// The death of a broker concerns all records that it holds.
+/// The death of a broker concerns all records that it holds. The death of a member of a group
+/// concerns the records that it has read, unless they are both processed and committed.
 void RecordTagger::on_death(const EventLog& log, std::size_t index) {
     for (auto& [name, partition] : partitions_) {
+        if (Reader* reader = sim::lookup(partition.readers, log.process_of(index));
+            reader && !reader->group.empty()) {
+            const std::int64_t done =
+                std::min(reader->processed, partition.committed[reader->group]);
+            tag(entries_in(partition, partition.leader, {done, reader->read}));
+            *reader = {};
+        }
         Replica* replica = sim::lookup(partition.replicas, log.process_of(index));
         if (!replica) continue;
         tag(entries_in(partition, *replica, {replica->held.start, replica->held.end()}));

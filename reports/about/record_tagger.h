@@ -44,6 +44,12 @@ private:
         HeldOffsets held = {};
         std::size_t topic = 0;  // An index in Partition::topic_ids.
     };
+    /// The offsets after the last records that a consumer has read and processed.
+    struct Reader {
+        std::int64_t read = 0;
+        std::int64_t processed = 0;
+        std::string group = {};  // Empty until it has processed a record.
+    };
     struct Partition {
         std::string name;
         std::uint32_t offsets;  // The name of its offsets.
@@ -51,6 +57,7 @@ private:
         std::vector<std::string> topic_ids = {};  // Empty if no replica has reported an append.
         Replica leader = {};  // The records that the latest leaders have written.
         std::map<std::string, Replica, std::less<>> replicas = {};
+        std::map<std::string, Reader, std::less<>> readers = {};
         std::map<std::int64_t, std::vector<EventTag>> sends_by_crc = {};
         std::map<std::pair<std::size_t, std::int64_t>, std::uint32_t> entries = {};
         std::vector<TagLink> written = {};
@@ -60,6 +67,8 @@ private:
 
     void on_client(const EventLog& log, std::size_t index);
     void on_seen(Partition& partition, std::int64_t offset, const EventTag& send);
+    static void on_progress(const EventLog& log, std::size_t index, Partition& partition,
+                            std::int64_t offset);
     void on_position(const EventLog& log, std::size_t index, Partition& partition);
     void on_append(const EventLog& log, std::size_t index, Partition& partition);
     void on_replica(const EventLog& log, std::size_t index, Partition& partition,

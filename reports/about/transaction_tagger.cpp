@@ -29,8 +29,9 @@ void TransactionTagger::take(const EventLog& log, std::size_t index) {
     if (log.is<TxnMarkerAppended>(index)) {
         // A follower can copy a marker when the next transaction has been decided already.
         for (const EventTag& marker : entries) {
-            if (id->decided && !markers_[marker.name].add(marker.range()).empty())
-                names_.link(id->decided->whole, marker);
+            if (!id->decided || markers_[marker.name].add(marker.range()).empty()) continue;
+            names_.link(id->decided->whole, marker);
+            tags_.push_back(id->decided->outcome);
         }
     } else if (!log.is<ProducerIdObtained>(index)) {
         const auto& transaction =

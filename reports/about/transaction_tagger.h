@@ -16,7 +16,7 @@ namespace assize::reports {
 ///   transaction:ledger      all transactions of the transactional id "ledger"
 ///   transaction:worker-1/9  transaction 9 of the process worker-1. A producer counts from 1 again
 ///                           after a restart, so its second start has transaction:worker-1:2/9.
-///   outcome:worker-1/9      the events that decide this transaction. Its records lead here.
+///   outcome:worker-1/9      its decision and its first markers. Its records lead here.
 class TransactionTagger {
 public:
     /// Both arguments must outlive this object. take() appends to `tags`.

@@ -40,11 +40,17 @@ function changeView(changes) {
 // Calls `show` with the view, and with true if the page has to move to its place.
 function listenToAddress(show) {
   addEventListener("view", ({detail}) => show(currentView(), detail.moves));
-  addEventListener("popstate", () => show(currentView(), true));
+  // After Back, the browser scrolls to the link that the reader had followed, and it gets the focus.
+  const links = () => [...document.querySelectorAll("section a")];
+  addEventListener("popstate", async ({state}) => {
+    await show(currentView(), !(state?.link >= 0));
+    links()[state?.link]?.focus({preventScroll: true});
+  });
   document.addEventListener("click", (event) => {
     const link = event.target.closest("a[href^='#']");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
+    history.replaceState({link: links().indexOf(link)}, "");
     const view = viewOf(link.getAttribute("href"));
     changeView(link.closest("[data-keeps-selection]") && !view.about.length ? {place: view.place}
                                                                             : view);

@@ -51,7 +51,14 @@ function selectionNotes(timeline) {
   const {selection, events: {tags}, view, run} = timeline;
   const notes = [];
   const note = (...parts) => notes.push(element("p", {}, ...parts));
-  if (selection.indexes?.length === 0) note("No event of this report fits the selection.");
+  if (selection.indexes?.length === 0) {
+    const unknown = view.about.filter((name) => !tags.parse(name));
+    note("No event of this report fits the selection. ",
+      unknown.length ? `This report does not have ${unknown.join(" or ")}. ` : "",
+      view.words.length ? "An event must contain each word that is no name of this run. " : "",
+      "Names look like producer-1/41, orders-0@41, orders-0, broker-1, group:billing or " +
+      "transaction:worker-1/9.");
+  }
   const others = selection.others.flatMap((entries) => tags.bySend(entries, 1));
   if (others.length) {
     note("Another leader wrote there too: ", ...others.slice(0, LEADERS_SHOWN)
@@ -113,7 +120,7 @@ function listenToKeys(timeline) {
     ArrowLeft: () => timeline.panTo(timeline.left - 60),
     PageDown: () => timeline.scrollTo(timeline.top + timeline.rowsInSight * 0.9),
     PageUp: () => timeline.scrollTo(timeline.top - timeline.rowsInSight * 0.9),
-    Home: () => timeline.scrollTo(0), End: () => timeline.scrollTo(timeline.rows),
+    Home: () => timeline.selectRow(0), End: () => timeline.selectRow(timeline.rows - 1),
     Escape: () => timeline.deselect(),
   };
   document.addEventListener("keydown", (event) => {

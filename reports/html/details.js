@@ -22,13 +22,17 @@ function showDetails(timeline, index) {
 function factsList(events, index) {
   const facts = [["kind", events.kind(index)],
                  ["changed something", events.changed[index] ? "yes" : "no"],
-                 ...events.allFields(index)];
+                 ...events.allFields(index).filter(([name]) => !isForWording(events.kind(index), name))];
   if (events.message(index) !== null) facts.push(["message", events.message(index)]);
   const prefixes = {group: "group:", topic: "topic:", transactional_id: "transaction:"};
   return element("dl", {}, facts.map(([name, value]) =>
     element("div", {}, element("dt", {}, name), element("dd", {},
       prefixes[name] && value ? aboutLink(prefixes[name] + value, value) : fieldText(value)))));
 }
+
+// These fields of a fault only tell the reports how to describe and draw it.
+const isForWording = (kind, field) =>
+  kind.startsWith("fault_") && ["area", "lasting", "label", "sentence", "arguments"].includes(field);
 
 function fieldText(value) {
   if (value === null) return "none";

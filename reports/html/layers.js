@@ -3,23 +3,26 @@
 // ones, all that changed something, or all.
 
 const LONG_GAP = 1e6;  // Nanoseconds.
-const FEW_EVENTS = 500;  // A larger selection starts with its main events.
+const FEW_EVENTS = 100;  // A larger selection starts with its main events.
 
 class Layers {
   constructor(run, events, describer) {
-    Object.assign(this, {run, events});
-    this.isMain = new Set(describer.mainEvents());
+    Object.assign(this, {run, events, describer});
+    this.evidence = new Set([...run.story.map(({index}) => index),
+      ...run.properties.flatMap(({witness}) => witness).map((id) => events.find(id))]);
     this.groups = [...run.event_groups, "others"];
     this.groupOfKind = events.kinds.map((kind) =>
       this.groups.indexOf(run.words[kind]?.group ?? "others"));
   }
 
   // `indexes` has the selected events, or is null for all.
-  restrict(indexes) {
+  restrict(indexes, about) {
+    const occasions = ["always", ...about.map((name) => name.split(":")[0])];
+    const isMain = (index) => this.evidence.has(index) || this.describer.isMain(index, occasions);
     const selected = Int32Array.from(indexes ?? this.events.kindOf.keys());
     this.all = {
       ...(!indexes && {slice: {name: "Witness", events: Int32Array.from(this.run.slice)}}),
-      main: {name: "Main events", events: selected.filter((index) => this.isMain.has(index))},
+      main: {name: "Main events", events: selected.filter(isMain)},
       changes: {name: "State changes", events: selected.filter((index) => this.events.changed[index])},
       everything: {name: "Everything", events: selected},
     };

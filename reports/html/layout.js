@@ -15,9 +15,9 @@ function layoutOf({canvas, lanes, events}) {
   context.font = `650 ${HEAD_FONT}`;
   const longest = Math.min(NAME_WIDTH_MOST, lanes.shown.reduce((most, lane) =>
     Math.max(most, context.measureText(lanes.names[lane]).width), 0));
-  const room = Math.max((isNarrow ? width - longest / 3 : width * 0.55) - ruler, 30);
+  const room = Math.max((isNarrow ? width - longest / 3 : width * 0.48) - ruler, 30);
   const count = Math.max(lanes.shown.length, 1);
-  const laneWidth = Math.max(26, Math.min(Math.max(longest + 10, 70), room / count));
+  const laneWidth = Math.max(22, Math.min(Math.max(longest + 10, 70), room / count));
   const lanesWidth = Math.min(count * laneWidth, room);
   const isSlanted = longest + 6 > laneWidth;
   return {

@@ -13,6 +13,18 @@ function showLegend({lanes, layers, describer, events}) {
   byId("legend").replaceChildren(...lines, ...signs,
     legendItem(signSample("→", "quiet"), "message"), legendItem(signSample("⇢✕", "bad"), "lost message"),
     legendItem(areaSample("fault"), "a fault is active"),
-    legendItem(areaSample("period"), "generation, assignment or transaction"),
+    ...Object.entries(bandsOf(lanes)).map(([meaning, hue]) => legendItem(signSample("█", hue), meaning)),
+    ...lanes.shown.some((lane) => /^reader-\d$/.test(lanes.names[lane]))
+      ? [legendItem("", "A reader checks all records at the end of the run.")] : [],
     legendItem(signSample("➊", "bad"), "step of the story"));
+}
+
+// Returns the colour of each kind of band in the shown lanes, by its meaning.
+function bandsOf(lanes) {
+  const meanings = {open: "undecided transaction", committed: "committed transaction",
+                    aborted: "aborted transaction", controller: "acts as the controller",
+                    generation: "generation", partitions: "assignment"};
+  return Object.fromEntries(lanes.periods
+    .filter(({kind, lane}) => meanings[kind] && lanes.columnOf(lanes.of.get(lane)) >= 0)
+    .map((period) => [meanings[period.kind], lookOfPeriod(period, 0, "").hue]));
 }

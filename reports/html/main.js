@@ -31,10 +31,11 @@ function viewShower(timeline, plots, milestones) {
 }
 
 function moveTo(place, timeline) {
-  const index = /^e\d+$/.test(place) ? timeline.events.find(Number(place.slice(1))) : -1;
+  const isEvent = /^e\d+$/.test(place);
+  const index = isEvent ? timeline.events.find(Number(place.slice(1))) : -1;
   if (index >= 0 && timeline.layers.contains("everything", index)) {
     timeline.select(index);
-  } else if (place === "timeline" || index >= 0) {
+  } else if (place === "timeline" || isEvent) {
     timeline.deselect();
     timeline.enter();
   } else if (byId(place)?.matches("section")) {

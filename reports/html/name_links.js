@@ -2,7 +2,7 @@
 // Turns each name of a record, a partition, a group, a transactional id or a process into a link to
 // its events. Only names that the run has become links.
 
-const NAME = /offsets? (\d+)(?: to (\d+))?|[\w/](?:[\w.:/@-]*\w)?/g;
+const NAME = /offsets? (\d+)(?: to (\d+))?|transaction (\d+)|[\w/](?:[\w.:/@-]*\w)?/g;
 // The words that announce a name that is an ordinary word, and the prefix of its tag.
 const PREFIXES = [[/\b([Gg]roup|pipeline) $/, "group:"], [/\btopic $/, "topic:"],
                   [/\b(transactional id|transactions?( \d+)? of) $/, "transaction:"]];
@@ -27,9 +27,10 @@ function withLinks(text, tags, index) {
     .filter((word) => tags.indexes.has(`${word}@`)));
   const parts = [];
   let end = 0;
-  for (const {0: word, 1: first, 2: last = first, index: at} of matches) {
-    const name = first === undefined ? nameOfWord(word, text.slice(Math.max(at - 40, 0), at), tags)
-      : nameOfOffsets(Number(first), Number(last), [...partitions], tags, index);
+  for (const {0: word, 1: first, 2: last = first, 3: transaction, index: at} of matches) {
+    const name = transaction ? nameOfTransaction(transaction, tags, index)
+      : first ? nameOfOffsets(Number(first), Number(last), [...partitions], tags, index)
+      : nameOfWord(word, text.slice(Math.max(at - 40, 0), at), tags);
     if (!name || !tags.parse(name)) continue;
     parts.push(text.slice(end, at), aboutLink(name, word));
     end = at + word.length;
@@ -44,6 +45,13 @@ function nameOfWord(word, before, tags) {
   const send = word.includes("@") && /(\S+\/\d+) (?:is acknowledged )?at $/.exec(before)?.[1];
   if (send) return send;
   return /[\d/]/.test(word) || tags.indexes.has(`process:${word}`) ? word : null;
+}
+
+// Each producer counts its own transactions, so the event must say which producer is meant.
+function nameOfTransaction(number, tags, index) {
+  const all = tags.transactionsNumbered(number);
+  const own = index === undefined ? [] : tags.of(index).map(({name}) => tags.names[name] + number);
+  return all.length === 1 ? all[0] : all.find((name) => own.includes(name));
 }
 
 function nameOfOffsets(first, last, partitions, tags, index) {

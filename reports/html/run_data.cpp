@@ -57,13 +57,15 @@ Json names_of(const std::map<std::int64_t, std::string>& names) {
     return all;
 }
 
-/// Returns true for a change of a process, a role, a log or a group, and for a failure. The
-/// ordinary events of single records and transactions are too many to read.
-bool is_main_event(const EventWords& words) {
+/// Returns "always" for a change of a process, a role, a log or a group, and for a failure. The
+/// ordinary events of transactions are main events only for a reader who follows a "transaction".
+/// Those of single records are too many to read.
+std::string_view when_main_event(const EventWords& words) {
     using enum Timeline::MarkKind;
-    if (words.weight < Weight::kMiddle) return false;
-    return (words.scope != Scope::kRecords && words.scope != Scope::kTransaction) ||
-           words.mark == kRefusal || words.mark == kUnknown;
+    if (words.weight < Weight::kMiddle) return "";
+    if (words.mark == kRefusal || words.mark == kUnknown) return "always";
+    if (words.scope == Scope::kRecords) return "";
+    return words.scope == Scope::kTransaction ? "transaction" : "always";
 }
 
 // Returns the sentence templates for the event kinds that occur in the log.
@@ -75,7 +77,7 @@ Json words_of(const EventLog& log) {
             Json& kind = all[std::string(words.kind)];
             kind["group"] = group.name;
             kind["rows"].push_back(
-                {words.when, words.sentence, to_string(words.mark), is_main_event(words)});
+                {words.when, words.sentence, to_string(words.mark), when_main_event(words)});
         }
     }
     return all;

@@ -4,6 +4,9 @@
 
 // Splits the text of the search field into the things that it names, and other words.
 function parseSearch(query, tags) {
+  const number = /^transaction (\d+)$/i.exec(query.trim())?.[1];
+  const transactions = number ? tags.transactionsNumbered(number) : [];
+  if (transactions.length) return {about: transactions, words: []};
   const all = tags.parse(query.trim()) ? [query.trim()] : query.split(/[\s,]+/).filter(Boolean);
   return {about: all.filter((word) => tags.parse(word)),
           words: all.filter((word) => !tags.parse(word))};

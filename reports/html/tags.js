@@ -53,6 +53,11 @@ class Tags {
     return [...new Set(names)].filter((name) => this.indexes.has(`${name}@`));
   }
 
+  // Returns the name of the transaction with this number for each producer.
+  transactionsNumbered(number) {
+    return this.names.filter((name) => /^transaction:.*\/$/.test(name)).map((name) => name + number);
+  }
+
   // Returns the other records that leaders have written at the offsets among `tags`.
   othersAt(tags, set) {
     const offsets = new TagSet();

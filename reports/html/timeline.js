@@ -46,7 +46,7 @@ class Timeline {
   restrict(view, selection) {
     Object.assign(this, {view, selection, top: 0, left: 0, pitch: this.layout.pitch});
     this.lanes.followPartition(selection.partitions[0] ?? this.run.partition);
-    this.layers.restrict(selection.indexes);
+    this.layers.restrict(selection.indexes, view.about);
     this.deselect();
     this.onRows();
     byId("search").value = [...view.about, ...view.words].join(" ");
@@ -149,6 +149,10 @@ class Timeline {
   goRow(direction) {
     let row = this.selected < 0 ? Math.ceil(this.top) : this.layers.rowOf(this.selected) + direction;
     while (this.layers.shows[row] === -1) row += direction;
+    this.selectRow(row);
+  }
+
+  selectRow(row) {
     if (row >= 0 && row < this.rows) this.select(this.layers.shows[row]);
   }
 
@@ -156,6 +160,7 @@ class Timeline {
     const index = this.layers.shows[row] ?? -1;
     if (index === this.hovered) return;
     this.hovered = index;
+    this.canvas.title = index < 0 ? "" : this.describer.line(index);
     this.draw();
   }
 

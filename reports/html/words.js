@@ -6,7 +6,7 @@ class Describer {
     this.run = run;
     this.events = events;
     this.rowsOfKind = events.kinds.map((kind) => (run.words[kind]?.rows ?? []).map(
-      ([when, sentence, mark, isMain]) => ({mark, isMain, sentence: sentence && templateOf(sentence),
+      ([when, sentence, mark, main]) => ({mark, main, sentence: sentence && templateOf(sentence),
         conditions: when ? when.split("&").map((condition) => condition.split("=")) : []})));
   }
 
@@ -48,12 +48,10 @@ class Describer {
     return rows.length ? rows.map(({mark}) => (mark in MARKS ? mark : "other")) : ["other"];
   }
 
-  // Returns the events that change a process, a role, a log or a group, and the failures.
-  mainEvents() {
-    const {events} = this;
-    const mayBeMain = this.rowsOfKind.map((rows) => rows.some(({isMain}) => isMain));
-    return [...events.kindOf.keys()].filter((index) =>
-      mayBeMain[events.kindOf[index]] && this.rowsFor(index)[0]?.isMain);
+  // Returns true if the event is a main event on one of these occasions (see run_data.cpp).
+  isMain(index, occasions) {
+    const fits = (row) => occasions.includes(row?.main);
+    return this.rowsOfKind[this.events.kindOf[index]].some(fits) && fits(this.rowsFor(index)[0]);
   }
 
   // Returns the usual look of each kind, for rows that are too narrow for details.

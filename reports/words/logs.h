@@ -24,7 +24,7 @@ inline constexpr EventWords kLogWords[] = {
      Mark::kHighWatermark, kMiddle, kRecords,
      "[{first_offset..=last_offset} ]is on {maximal_isr} replicas"},
     {ProduceFailed::kName, "",
-     "rejected a write with acks=all for {of}: {error}, {isr} in sync, "
+     "failed a write with acks=all for {of}: {error}, {isr} in sync, "
      "min.insync.replicas={min_isr}",
      "not committed", Mark::kRefusal, kHigh, kRecords, "{error}"},
     {TruncationDecided::kName, "", "will truncate {of} from @{log_end} to @{to} ({cause:words})",

@@ -16,3 +16,7 @@ assize_script_test(html_report_in_a_browser SCRIPT html/browser_test.py LABEL re
 foreach(page IN ITEMS hunt_page sweep_page)
   assize_script_test(${page} SCRIPT html/${page}_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 endforeach()
+assize_script_test(explore_report SCRIPT html/explore_test.py LABEL cli
+                   ARGUMENTS $<TARGET_FILE:assize> Chromium)
+assize_script_test(explore_report_in_firefox SCRIPT html/explore_test.py LABEL cli_slow
+                   ARGUMENTS $<TARGET_FILE:assize> Firefox)

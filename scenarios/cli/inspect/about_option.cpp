@@ -18,14 +18,14 @@ sim::Result<reports::Followed, ExitCode> follow_about_option(
     if (!followed->unknown.empty()) {
         const std::string& text = followed->unknown.front();
         const std::string name = text.substr(0, text.rfind('@'));
+        const std::string hint =
+            sim::contains(followed->names, name) ? "" : did_you_mean(name, followed->names);
         return sim::Failure(print_error(
             ExitCode::kUsage,
             fmt::format(
-                "--about is '{}', but no event of this run is about that{}\n"
-                "Values look like orders-0, orders-0@41, orders-0@41..43, producer-1/41, "
-                "broker-1, group:billing or transaction:worker-1/9.",
-                text,
-                sim::contains(followed->names, name) ? "" : did_you_mean(name, followed->names))));
+                "--about is '{}', but no event of this run is about that{}; use a name such "
+                "as orders-0, orders-0@41, producer-1/41, broker-1 or group:billing",
+                text, hint)));
     }
     if (!followed->others.empty()) {
         fmt::print(stderr, "assize: another leader wrote there too; --about also takes {}\n",

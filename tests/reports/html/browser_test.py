@@ -97,39 +97,38 @@ class Report(unittest.TestCase):
         self.assertEqual(self.browser.title, "PASSED · rolling_crash")
 
     def test_a_step_of_the_story_is_shown_in_the_timeline_with_all_of_its_fields(self):
-        self.open("losing")
-        self.browser.find_elements(By.CSS_SELECTOR, ".steps li")[5].send_keys(Keys.ENTER)
+        self.open("losing", shows_diagram=False)
+        self.browser.find_elements(By.CSS_SELECTOR, ".steps .number")[5].click()
         details = self.text("#details")
         for words in ("#38", "truncated orders-0 from @42 to @41", "recovery_point",
-                      "orders-0 @41"):
+                      "producer-1/41"):
             self.assertIn(words, details)
         self.press("k")
-        self.assertIn("#33", self.text("#details"))
+        self.assertIn("#34", self.text("#details"))
         self.press("j")
         self.assertIn("#38", self.text("#details"))
 
-    def test_search_finds_an_event_and_shows_it_though_the_layer_left_it_out(self):
+    def test_search_selects_by_words_kinds_processes_and_offsets(self):
         self.open("losing", 50)
-        self.press("/")
-        self.browser.switch_to.active_element.send_keys("producer-1/7 acknowledged" + Keys.ENTER)
-        self.wait_until("all are counted", lambda: self.text("#hits") == "1 found")
-        self.assertIn("producer-1/7 is acknowledged", self.text("#details"))
-        self.assertEqual(self.text("#layers [aria-checked=true]").split()[0], "State")
+        for query, count in (("producer-1/7 acknowledged", 1), ("kind:log_truncated", 1),
+                             ("by:broker-2 appended", 50), ("orders-0@41 kind:append", 1),
+                             ("#3", 1), ("no such thing", 0)):
+            self.press("/")
+            self.browser.switch_to.active_element.send_keys(query + Keys.ENTER)
+            self.wait_until(query, lambda: query.split()[0] in self.text("#selected"))
+            self.assertEqual(self.text("[data-key=everything]"), f"Everything {count}", query)
 
-    def test_search_knows_kinds_processes_and_offsets(self):
-        self.open("losing", 50)
-        field = self.browser.find_element(By.ID, "search")
-        for query, count in (("kind:log_truncated", "1 found"),
-                             ("by:broker-2 appended", "50 found"),
-                             ("orders-0@41 changed", "5 found"), ("#3", "1 found"),
-                             ("no such thing", "0 found")):
-            field.clear()
-            field.send_keys(query)
-            self.wait_until(f"{query}: {count}", lambda: self.text("#hits") == count)
+    def test_durations_and_times_are_written_as_on_the_terminal(self):
+        self.open("losing", shows_diagram=False)
+        self.assertEqual(
+            self.run_js("return [999e3, 9.99e6, 999.9e6, 2.49e9, 10.9e9, 3 * 3600e9, 50 * 3600e9]"
+                        ".map(lasting)"),
+            ["999 us", "9.9 ms", "999 ms", "2.4 s", "10 s", "3 h", "2 days"])
+        self.assertEqual(self.run_js("return onClock(timeZero + 6021797000)"), "6.022\xa0s")
 
     def test_zoom_changes_what_is_in_sight(self):
         self.open("losing", 500)
-        self.browser.find_element(By.CSS_SELECTOR, "[data-layer=everything]").click()
+        self.browser.find_element(By.CSS_SELECTOR, "[data-key=everything]").click()
         before = self.pitch()
         self.press("+")
         self.assertGreater(self.pitch(), before)
@@ -160,12 +159,12 @@ class Report(unittest.TestCase):
 
     def test_latency_is_told_before_during_and_after_the_faults(self):
         self.open("harmed")
-        self.assertIn("before 20 1.2 ms 3 ms 4 ms", self.text("#latency"))
+        self.assertIn("before 20 1.2 ms 3.0 ms 4.0 ms", self.text("#latency"))
         self.assertIn("during 22 1.5 ms 250 ms 1.2 s", self.text("#latency"))
 
     def test_partitions_that_could_not_be_used_are_bars_over_the_time_of_the_run(self):
         self.open("harmed")
-        self.assertRegex(self.text("#outages"), r"orders-0\s+505 ms\s+2 s\s+1, 1 unclean")
+        self.assertRegex(self.text("#outages"), r"orders-0\s+505 ms\s+2.0 s\s+1, 1 unclean")
         left, width = self.run_js("""
             const bar = document.querySelector('#outages .time-bar').getBoundingClientRect();
             const part = document.querySelector('#outages .none').getBoundingClientRect();
@@ -176,9 +175,9 @@ class Report(unittest.TestCase):
 
     def test_outages_and_the_waits_of_clients_have_their_lengths_and_causes(self):
         self.open("harmed")
-        self.assertIn("orders-0 had no leader 505 ms 2.2 s 1 broker-1 was down (crashed)",
+        self.assertIn("orders-0 had no leader 505 ms 2.195 s 1 broker-1 was down (crashed)",
                       self.text("#outage-causes"))
-        self.assertIn("consumer-1 got nothing from orders-0 2 s 1.0 s consumer-1 was paused",
+        self.assertIn("consumer-1 got nothing from orders-0 2.0 s 1.000 s consumer-1 was paused",
                       self.text("#waits"))
 
     def test_groups_have_their_account_with_causes_and_their_lag(self):
@@ -187,7 +186,7 @@ class Report(unittest.TestCase):
         self.assertIn("before it committed", self.text("#groups"))
         plots = [each.text for each in self.browser.find_elements(By.CSS_SELECTOR, ".plot h3")]
         self.assertIn("Records that a group has not committed or processed yet", plots)
-        self.browser.find_element(By.CSS_SELECTOR, "#groups a").click()
+        self.browser.find_element(By.CSS_SELECTOR, "#groups a[href^='#e']").click()
         self.wait_until("it is shown", lambda: "commit" in self.text("#details"))
 
     def test_transactions_have_lanes_and_pipelines_an_account(self):
@@ -214,8 +213,8 @@ class Report(unittest.TestCase):
     def test_what_is_left_out_is_said(self):
         self.open("losing", 50)
         self.assertRegex(self.text("#left-out"), r"Left out here: \d+ of 375 events: .*append")
-        self.browser.find_element(By.CSS_SELECTOR, "[data-layer=everything]").click()
-        self.assertEqual(self.text("#left-out"), "Nothing is left out.")
+        self.browser.find_element(By.CSS_SELECTOR, "[data-key=everything]").click()
+        self.assertEqual(self.text("#left-out"), "All 375 events are shown.")
 
     def test_every_guarantee_has_a_row(self):
         self.open("losing")

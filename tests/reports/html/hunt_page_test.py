@@ -12,6 +12,7 @@ import unittest
 from pathlib import Path
 
 from chromium import By, open_browser
+from paper import Paper
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 MARKUP = "</script><i>a & b"
@@ -64,6 +65,25 @@ class HuntPage(unittest.TestCase):
         self.assertEqual(set(self.texts("details:last-of-type td:first-child")),
                          probes - set(self.result["probes"]))
         self.assertIn(self.texts(".command code")[-1], self.report.splitlines()[-1])
+
+    def test_the_fault_map_marks_untried_cells_and_is_whole_on_a_phone_and_on_paper(self):
+        self.assize("init")
+        self.open(self.assize("hunt", "scenario.toml", "--systematic", "--runs", "3", "-j1",
+                              "--no-shrink", "--out", "map"))
+        self.assertEqual({each[:4] for each in self.texts(".matrix .untried summary")}, {"not "})
+        self.assertEqual(len(self.texts(".matrix td:not(.untried) summary")), 3)
+        self.assertEqual(len(self.texts(".matrix button")), len(self.texts(".matrix summary")))
+        paper = Paper(self.browser)
+        self.assertLessEqual(len(paper.pages), 3)
+        for cell in self.texts(".matrix td:last-child summary"):
+            self.assertIn(cell.split()[-1], paper.text)
+
+        self.browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
+            "width": 390, "height": 800, "deviceScaleFactor": 1, "mobile": False})
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.clearDeviceMetricsOverride", {})
+        self.assertGreaterEqual(self.browser.execute_script("""
+            document.querySelector(".matrix").parentElement.scrollLeft = 999;
+            return document.querySelector(".matrix td").getBoundingClientRect().left"""), 0)
 
     def test_a_merge_reads_the_results_of_versions_that_counted_features(self):
         self.merge({"runs": 50, "growth": [{"runs": 50, "features": 600}]}, {"runs": 40}, {})

@@ -14,6 +14,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "reports/html"))
 
 from audits import FILES, Folder
 from chromium import By, Keys, open_browser
+from paper import Paper
 from selenium.webdriver import ActionChains
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
@@ -77,6 +78,13 @@ class Page(unittest.TestCase):
                 self.assertEqual(self.value(f"document.querySelectorAll('{link}').length"), 1, link)
             else:
                 self.assertTrue((self.audit.path / unquote(urlparse(link).path)).exists(), link)
+
+    def test_the_printed_page_has_the_edits_and_the_examples(self):
+        paper = Paper(self.browser)
+        self.assertEqual(paper.text.count("assize replay"),
+                         self.value("document.body.textContent.split('assize replay').length - 1"))
+        self.assertLessEqual(len(paper.pages), 4 + len(self.audit.cells) * 2 // 3 + 1)
+        self.assertEqual(self.all("details[open]"), [])
 
     def test_the_name_of_a_file_is_text(self):
         self.assertIn(NAME, self.all("#input")[0].text)

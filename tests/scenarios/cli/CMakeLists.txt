@@ -56,6 +56,7 @@ assize_script_test(shrink_command SCRIPT shrink_command_test.py LABEL cli ARGUME
                    $<TARGET_FILE:assize>)
 assize_script_test(saved_runs SCRIPT saved_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    $<TARGET_FILE:write_sample_report>)
+assize_script_test(about SCRIPT about_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(sweep SCRIPT sweep_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(timeline SCRIPT timeline_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    $<TARGET_FILE:write_sample_report>)

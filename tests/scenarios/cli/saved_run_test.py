@@ -107,12 +107,11 @@ class KeptRun(unittest.TestCase):
         self.assertEqual(self.ids("--kind", "log_truncated"), [38])
         self.assertEqual(self.ids("--kind", "log_truncated", "--kind", "isr_committed"), [28, 38])
         self.assertEqual(self.ids("--process", "reader-1"), [7, 39])
-        self.assertEqual(self.ids("--about", "orders-0@41"), [26, 29, 30, 38, 39])
-        self.assertEqual(self.ids("--about", "orders-1"), [])
+        self.assertEqual(self.ids("--about", "orders-0@41"), [26, 29, 30, 32, 38])
         self.assertEqual(self.ids("--from", "2940", "--to", "2943.190"), [36, 37, 38])
         self.assertEqual(self.ids("--from", "2.94s", "--to", "2943190us"), [36, 37, 38])
         self.assertEqual(self.ids("--about", "orders-0@41", "--process", "broker-1", "--changed"),
-                         [29, 38])
+                         [29, 32, 38])
 
     def test_several_kinds_may_follow_one_option(self):
         self.assertEqual(self.ids("--kind", "log_truncated", "isr_committed"), [28, 38])

@@ -121,6 +121,65 @@ class Page(ServeTest):
         page.fill("add_partitions.count", "3" + Keys.ENTER)
         page.wait_for("#topic-list", "orders-2")
 
+    def test_a_form_stays_open_with_the_error_and_sends_one_request(self):
+        page = self.open(self.scenario())
+        page.click("#create-topic")
+        page.press("orders", Keys.ENTER)
+        page.wait_for("dialog[open] #action-error", "TOPIC_ALREADY_EXISTS")
+        page.click("#action button", "Cancel")
+
+        page.choose("#topic-list .topic button", "orders", "Add partitions")
+        page.fill("add_partitions.topic", "missing" + Keys.ENTER)
+        page.wait_for("dialog[open] #action-error", "the topic missing does not exist")
+        page.fill("add_partitions.topic", "orders")
+        page.fill("add_partitions.count", "1" + Keys.ENTER)
+        page.wait_for("dialog[open] #action-error", "INVALID_PARTITIONS")
+        self.assertEqual(len(self.server.api("GET", "/api/faults")), 2)
+
+        self.server.api("POST", "/api/clock", {"paused": True})
+        page.fill("add_partitions.count", "3" + Keys.ENTER + Keys.ENTER)
+        page.wait_for("dialog[open] #apply", "Waiting for Kafka")
+        self.server.api("POST", "/api/clock", {"paused": False})
+        page.wait_for("dialog#action:not([open])")
+        self.assertEqual([each["error"] for each in self.server.api("GET", "/api/faults")[2:]],
+                         [None])
+
+    def test_menus_act_on_what_they_show_and_a_filter_leaves_the_picture(self):
+        page = self.open(*ACKS_ONE)
+        page.choose("#links button", "broker-1 and broker-2", "Pause")
+        page.wait_for(".link[aria-label$='broker-2: stalled']")
+        page.choose("#links button", "broker-2 and broker-3", "Slow down")
+        page.click("#apply")
+        page.wait_for(".link[aria-label$='broker-3: slow']", "≈")
+        page.click("#heal-all")
+
+        page.click("#filter")
+        page.press("nothing")
+        page.wait_for("#topic-list", "No partition matches")
+        self.server.api("POST", "/api/faults", {"crash": "controllers"})
+        page.until(lambda: len(page.texts(".tile.down")) == 3)
+        leader = page.texts(".tile:has(.replica.leader) b")[0]
+        page.choose("#picture .replica.leader", "orders-0", "Crash the leader")
+        page.wait_for(".tile.down", leader)
+        self.assertEqual(self.errors(), [])
+
+    def test_members_have_the_names_of_their_tiles_and_outlast_their_coordinator(self):
+        page = self.open("coordinator_crash", *ACKS_ONE[1:])
+        page.wait_for("#group-list td", "consumer-2")
+        self.server.api("POST", "/api/faults", {"crash": "controllers"})
+        page.choose("#group-list button", "", "Crash the coordinator")
+        page.wait_for("#group-list .topic", "Unknown, because its coordinator is down")
+        page.wait_for("#group-list td", "consumer-2")
+        self.browser.refresh()
+        page.wait_for("#group-list", "The groups are unknown")
+
+    def test_the_verdict_mentions_failed_sends(self):
+        page = self.open(*ACKS_ONE, "--speed", 10, "--set", "producer.0.config.acks=all",
+                         "--set", "producer.0.config.retries=0")
+        page.until(lambda: min(page.log_ends(), default=0) > 0)
+        self.server.api("POST", "/api/faults", {"crash": "followers(orders-0)"})
+        self.assertRegex(page.wait_for("#story.unsure h1", "failed"), r"\d of [\d,]+ sends failed")
+
     def test_names_and_records_of_real_clients_stay_text(self):
         page = self.open(self.scenario(), "--speed", 4)
         cluster = {"bootstrap.servers": f"127.0.0.1:{self.server.ports[0]}", "client.id": MARKUP}

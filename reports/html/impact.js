@@ -21,7 +21,7 @@ function plainTable(id, title, heads, rows) {
       element("thead", {}, element("tr", {}, heads.map((head, i) =>
         element("th", {class: isNumber[i] ? "number" : ""}, head)))),
       element("tbody", {}, rows.map((row) => element("tr", {}, row.map((cell, i) =>
-        element("td", {class: isNumber[i] ? "number" : ""}, cellOf(cell, i)))))))));
+        element("td", {class: isNumber[i] ? "number" : cell.length < 10 ? "short" : ""}, cellOf(cell, i)))))))));
 }
 
 // --- Records.
@@ -82,7 +82,7 @@ function harmsTable(run) {
           first ? eventLink(first, "see it") : "") : ""));
   });
   if (!rows.length) return [];
-  return [element("h3", {}, "Impact on users"), element("div", {class: "scroll"},
+  return [element("h3", {}, "Effects on records"), element("div", {class: "scroll"},
     element("table", {id: "harms"}, element("tbody", {}, rows)))];
 }
 

@@ -21,7 +21,7 @@ class Layers {
     const isMain = (index) => this.evidence.has(index) || this.describer.isMain(index, occasions);
     const selected = Int32Array.from(indexes ?? this.events.kindOf.keys());
     this.all = {
-      ...(!indexes && {slice: {name: "Witness", events: Int32Array.from(this.run.slice)}}),
+      ...(!indexes && {slice: {name: "Story", events: Int32Array.from(this.run.slice)}}),
       main: {name: "Main events", events: selected.filter(isMain)},
       changes: {name: "State changes", events: selected.filter((index) => this.events.changed[index])},
       everything: {name: "Everything", events: selected},

@@ -3,9 +3,11 @@
 
 function showLegend({lanes, layers, describer, events}) {
   const states = new Set(lanes.shown.flatMap((lane) => lanes.states[lane].state));
+  const hasZooKeeper = lanes.shown.some((lane) => lanes.names[lane].startsWith("zookeeper"));
+  const partition = lanes.partition + (hasZooKeeper ? ", or of ZooKeeper" : "");
   const lines = Object.entries(LANE_STYLES).filter(([state]) => states.has(state))
     .map(([, {hue, width, dashes, meaning}]) => legendItem(lineSample(color(hue), dashes, width),
-      meaning.replace("PARTITION", () => lanes.partition)));
+      meaning.replace("PARTITION", () => partition)));
   const kinds = new Set(Array.from(layers.upTo, (index) => events.kindOf[index]));
   const marks = new Set([...kinds].flatMap((kind) => describer.marksOfKind(kind)));
   const signs = Object.entries(MARKS).filter(([mark]) => marks.has(mark))

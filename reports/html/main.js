@@ -6,7 +6,7 @@ function longRunNotice(run, events) {
   return element("p", {id: "long-run", class: "notice long-run"},
     `This run is long, so the page has only ${grouped(events.size)} of its ` +
     `${grouped(run.stats.events)} events: faults, the changes of processes, leaders, groups and ` +
-    "transactions, the witness, and the events around the witness and the first faults. " +
+    "transactions, the steps, and the events around the steps and the first faults. " +
     (cut ? `Of these kinds it has the first and the last events: ${cut}. ` : "") +
     "The plots are made from all events. Select a thing or a period to get the command that " +
     "writes a page with its events.");

@@ -32,7 +32,7 @@ function plotStyle(options) {
     pixelRatio: document.body.matches(".printing") ? 3 : null,
     axes: {x: {valueFormatter: (value) => onClock(timeZero + value * 1e9),
                axisLabelFormatter: (value) => `${+value.toFixed(3)} s`},
-           y: {axisLabelWidth: 46, drawGrid: !options.logscale,
+           y: {axisLabelWidth: 46, pixelsPerLabel: 22, drawGrid: !options.logscale,
                axisLabelFormatter: (value) => axisNumber(value, options),
                valueFormatter: (value) => measured(value)}},
     ...options};

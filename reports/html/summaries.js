@@ -98,12 +98,12 @@ function causesOf(accounts, things, skipped) {
     element("td", {}, cause.cause,
       element("div", {class: "quiet"}, cause.witness.flatMap((id) =>
         [eventLink(id), " "]))),
-    element("td", {}, cause.promised ? element("span", {class: "status violated"}, "broken promise")
-                                     : "none broken"))));
+    element("td", {}, cause.promised ? element("span", {class: "status violated"}, "violated")
+                                     : "none violated"))));
   if (!rows.length) return [];
   return [element("h3", {}, "Causes"), element("div", {class: "scroll"}, element("table", {},
     element("thead", {}, element("tr", {},
       element("th", {}, "Group"), element("th", {class: "number"}, things),
-      ["", "Cause", "Promise"].map((head) => element("th", {}, head)))),
+      ["", "Cause", "Guarantee"].map((head) => element("th", {}, head)))),
     element("tbody", {}, rows)))];
 }

@@ -133,13 +133,15 @@ function showGroups() {
 
 function groupRows(group) {
   const lags = new Map(group.offsets.map((each) => [partitionName(each), each.lag]));
-  const [members, pager] = paged(`members of ${group.name}`, group.members, 10);
   const lagOf = (names) => {
     const known = names.map((name) => lags.get(name) ?? null);
     return isUnknown(group) || known.includes(null) ? null : known.reduce((sum, lag) => sum + lag, 0);
   };
   const processes = new Map(Object.entries(live.timeline?.member_ids ?? {})
     .map(([process, id]) => [id, process]));
+  const nameOf = ({id}) => processes.get(id) ?? id;
+  const [members, pager] = paged(`members of ${group.name}`, group.members.toSorted((a, b) =>
+    nameOf(a).localeCompare(nameOf(b), "en", {numeric: true})), 10);
   const wide = (...children) => element("td", {colspan: 3}, ...children);
   return [
     element("tr", {class: "topic", "data-key": JSON.stringify([group.name])},
@@ -151,7 +153,7 @@ function groupRows(group) {
     ...members.map(({id, client_id: clientId, assignment}) => {
       const names = assignment.map(partitionName);
       return element("tr", {"data-key": JSON.stringify([group.name, id])},
-        element("td", {class: "bytes", title: id}, processes.get(id) ?? id),
+        element("td", {class: "bytes", title: id}, nameOf({id})),
         element("td", {class: "bytes"}, clientId),
         element("td", {class: "bytes"}, firstOf(names, 12) || "none"),
         numberCell(lagOf(names)));

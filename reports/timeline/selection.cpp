@@ -230,8 +230,15 @@ void Selector::choose_followed(Selection& selection) const {
     std::size_t count = 0;
     for (std::size_t i = selection.begin; i < selection.end; ++i) count += is_followed(i) ? 1U : 0U;
     const bool shows_all = options_.all || count <= options_.max_rows;
+    std::optional<sim::Instant> last_fault;
     for (std::size_t i = selection.begin; i < selection.end; ++i) {
-        const bool is_fault = !options_.all && log.is<model::FaultBegan, model::FaultEnded>(i);
+        if (!options_.all && log.is<model::FaultBegan, model::FaultEnded>(i))
+            last_fault = log[i].at;
+        // A fault comes with the crashes, pauses and restarts that it causes at once.
+        const bool is_fault =
+            log[i].at == last_fault &&
+            log.is<model::FaultBegan, model::FaultEnded, sim::ProcessDied, sim::ProcessStarted,
+                   sim::ProcessPaused, sim::ProcessResumed>(i);
         if (!is_fault && !is_followed(i)) continue;
         const EventWords* words = sources_.describer.words().find(i);
         Weight weight = words ? words->weight : Weight::kNone;

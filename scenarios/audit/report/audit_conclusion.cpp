@@ -73,16 +73,16 @@ Phrases other_impact(const AuditResult& result, std::span<const CellPosition> pl
     if (named != Impact::kStuck)
         add("The cluster does not recover from ", with_impact(Impact::kStuck));
     if (!named)
-        add("Kafka's guarantees require one intact in-sync replica, so the impact of ",
+        add("Kafka's guarantees require one intact in-sync replica, so the effect of ",
             with_concern(Concern::kBeyondReplication), " does not count as a risk");
-    add("Some impacts of ", with_concern(Concern::kAssumedClient),
+    add("Some effects of ", with_concern(Concern::kAssumedClient),
         " depend on a client that the audit assumed. Add the files of your clients to test them");
-    add("Some impacts of ", with_concern(Concern::kAssumption), " depend on an assumption");
+    add("Some effects of ", with_concern(Concern::kAssumption), " depend on an assumption");
     add("Spring's default error handler logs and skips the record in ",
         with_concern(Concern::kErrorHandler), ", which does not count as a risk");
-    add("Some impacts of ", with_concern(Concern::kWithoutOperation),
+    add("Some effects of ", with_concern(Concern::kWithoutOperation),
         " also occur without the operation, so they do not count as its risks");
-    add("--allow accepts impacts of ", with_concern(Concern::kAllowed));
+    add("--allow accepts effects of ", with_concern(Concern::kAllowed));
     return sentences;
 }
 
@@ -183,7 +183,7 @@ std::string survived_faults(const AuditResult& result) {
     if (faults.empty() || result.has_steps()) return "";
     return fmt::format("Survived: {}.{}", fmt::join(faults, ", "),
                        has_few_runs ? " The runs were too few to hit each role of a node, so more "
-                                      "runs may find more impacts."
+                                      "runs may find more effects."
                                     : "");
 }
 

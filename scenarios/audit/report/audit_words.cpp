@@ -210,8 +210,8 @@ std::string table_legend(const AuditResult& result) {
     for (const Row& row : result.rows) undecided += row.undecided;
     const bool has_unknown = std::ranges::any_of(result.rows, &Row::unchecked);
     return fmt::format(
-        "1/5 means that 1 of 5 runs had the impact; 0/5 does not prove that it is impossible. A "
-        "time is the longest outage, which counts as an impact above {}.{}{}",
+        "1/5 means that 1 of 5 runs had the effect; 0/5 does not prove that it is impossible. A "
+        "time is the longest outage, which counts as an effect above {}.{}{}",
         reports::short_duration(kLongestFailover),
         has_unknown ? " ? means that records could not be checked." : "",
         undecided > 0
@@ -232,9 +232,9 @@ std::vector<Advice> advice_of(const AuditResult& result) {
         } else if (cell.concern == Concern::kErrorHandler) {
             own = {0, "To keep a bad record, give Spring a DeadLetterPublishingRecoverer"};
         } else if (cell.concern == Concern::kWithoutOperation) {
-            own = {0, "Impacts that the faults also have without the operation"};
+            own = {0, "Effects that the faults also have without the operation"};
         } else if (place.row->step) {
-            own = {0, "Impacts of the operation with one more fault"};
+            own = {0, "Effects of the operation with one more fault"};
         } else if (cell.fix_status == Cell::FixStatus::kNone) {
             own = {0, "No setting helps"};
         } else if (cell.fix_status == Cell::FixStatus::kConflict) {
@@ -400,7 +400,7 @@ sim::Result<std::set<Impact>, std::string> parse_impacts(std::string_view names)
         }
         if (!is_known) {
             return sim::Failure(
-                fmt::format("\"{}\" is not an impact; expected {}or any", name, known));
+                fmt::format("\"{}\" is not an effect; expected {}or any", name, known));
         }
     }
     return impacts;

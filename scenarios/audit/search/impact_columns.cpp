@@ -149,7 +149,7 @@ ImpactColumns impact_of(const Outcome& outcome, KafkaVersion release) {
         if (has_bug == false) return {};
         const std::string doubt = has_bug ? ""
                                           : "; it is not known whether " + release.text() +
-                                                " has it, so its impact is counted";
+                                                " has it, so its effect is counted";
         run.bugs.push_back({.caveat = id,
                             .summary = fmt::format("{} (affected releases: {}{})", caveat.summary,
                                                    caveat.versions, doubt),
@@ -214,7 +214,7 @@ std::string price_of(PricedRuns before, PricedRuns after) {
         (is_new ? impacts : others)
             .push_back(fmt::format("The longest {} outage grows from {} to {} s{}.",
                                    outage == Impact::kReadOutage ? "read" : "write", was, is,
-                                   is_new ? ", which is a new impact" : ""));
+                                   is_new ? ", which is a new effect" : ""));
     }
     impacts.insert(impacts.end(), others.begin(), others.end());
     if (impacts.empty()) return "Latency, failed sends and outages were no worse in these runs.";

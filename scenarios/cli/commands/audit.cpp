@@ -60,7 +60,7 @@ void add_audit(Command& command) {
     add("-j,--jobs", options.workers, "The number of parallel runs (default: one for each core)",
         "N");
     add("--fail-on", options.fail_on,
-        "Also fail for these impacts where they are no risk: lost, stuck, duplicated, reordered, "
+        "Also fail for these effects where they are no risk: lost, stuck, duplicated, reordered, "
         "skipped, torn, wrong, outage, write-outage, read-outage, failed-sends, or any",
         "LIST");
     add_caveat_policy(command, options.caveats,

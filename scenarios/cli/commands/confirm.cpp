@@ -15,7 +15,7 @@ void add_confirm(Command& command) {
         ->required();
     command
         .option("--runs", "N", options.attempts,
-                "Try at most N seeds, until one shows the anomaly (default: 5)")
+                "Try at most N seeds, until one shows the failure (default: 5)")
         ->check(CLI::Range(1, confirm::kMaxAttempts));
     command
         .option("--on", "kafka:VERSION|kafka:FOLDER", options.releases,

@@ -13,7 +13,7 @@ void add_list(Command& command) {
         "  assize list faults\n"
         "  assize list schema > scenario.schema.json");
     command.option("what", "LIST", options.what,
-                   "scenarios, faults, properties (the guarantees), caveats (the known causes of "
+                   "scenarios, faults, guarantees (or properties), caveats (the known causes of "
                    "violations), bugs (also called variants), events, probes, delays, or schema "
                    "(the JSON Schema of scenario files, for your editor)");
     command.option("group", "GROUP", options.group,

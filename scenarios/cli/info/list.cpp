@@ -301,8 +301,10 @@ ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
         return print_error(ExitCode::kUsage,
                            fmt::format("name one of these lists: {}", fmt::join(names, ", ")));
     }
-    const auto* list =
-        std::ranges::find(kLists, what == "variants" ? "bugs" : what, &ListKind::name);
+    const std::string name = what == "variants"     ? "bugs"
+                             : what == "guarantees" ? "properties"
+                                                    : what;
+    const auto* list = std::ranges::find(kLists, name, &ListKind::name);
     if (list == std::end(kLists) && what != "schema")
         return print_error(ExitCode::kUsage, unknown_word("list", what, names));
     if (what != "scenarios" && !group.empty())

@@ -141,7 +141,7 @@ std::optional<std::string> check_outputs(const std::vector<std::string>& outputs
 std::optional<std::string> keep_property(const std::string& name, checkers::Verdict& verdict) {
     if (name.empty()) return std::nullopt;
     if (!verdict.find(name)) {
-        return fmt::format("this run has no property '{}'{}", name,
+        return fmt::format("this run has no guarantee '{}'{}", name,
                            did_you_mean(name, format::property_names()));
     }
     std::erase_if(verdict.properties, [&](const auto& each) { return each.name != name; });

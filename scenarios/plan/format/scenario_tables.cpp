@@ -38,7 +38,7 @@ void validate_property(ParseContext& context, const Entry& entry) {
                               fmt::format("'{}' belongs in [expect.limits]", entry.key));
     }
     context.reject(entry.location,
-                   fmt::format("there is no property '{}'{}; assize list properties names all",
+                   fmt::format("there is no guarantee '{}'{}; assize list guarantees names all",
                                entry.key, did_you_mean(entry.key, known)));
 }
 
@@ -253,7 +253,7 @@ void read_topics(ParseContext& context, const Value& value, Scenario& scenario) 
 Field<Scenario> expect_field() {
     return {.name = "expect",
             .documentation =
-                "the expected results of properties, the caveats that must cause a violation, "
+                "the expected results of guarantees, the caveats that must cause a violation, "
                 "the effects and caveats to allow or deny, and limits on outages and latency; all "
                 "other guarantees must hold",
             .read = ExpectTable::read,

@@ -97,7 +97,8 @@ Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
     for (const auto& [why, names] : others)
         anomaly.not_tried.push_back(fmt::format("{}: {}", fmt::join(names, ", "), why));
     if (!tried || tried->guaranteed == checkers::Guaranteed::kYes) return anomaly;
-    anomaly.not_guaranteed = fmt::format("{} is not promised here: {}", tried->name, tried->reason);
+    anomaly.not_guaranteed =
+        fmt::format("{} is not guaranteed here: {}", tried->name, tried->reason);
     if (const checkers::CaveatInfo* known = tried->caveat) {
         anomaly.not_guaranteed +=
             fmt::format(" ({} {}; see {})", to_string(known->kind), known->id, known->reference);

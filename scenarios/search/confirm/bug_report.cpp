@@ -185,7 +185,7 @@ void AttemptReport::add_setup(reports::Document& page) const {
 
 void AttemptReport::add_steps(reports::Document& page) const {
     if (attempt_.ending != KafkaRun::Ending::kShown)
-        page.paragraph(fmt::format("These are the steps of {}, which does not show the anomaly.",
+        page.paragraph(fmt::format("These are the steps of {}, which does not show the failure.",
                                    attempt_.name));
     std::vector<reports::Document::Row> rows;
     for (const Step& step : steps_)
@@ -265,8 +265,8 @@ void AttemptReport::add_conditions(reports::Document& page) const {
     }
     if (!rows.empty()) {
         page.paragraph(fmt::format(
-            "Assize's model of Kafka shows the anomaly with {} of {} seeds. A fault or setting is "
-            "required if no seed shows the anomaly without it. Only one was changed at a time, and "
+            "Assize's model of Kafka shows the failure with {} of {} seeds. A fault or setting is "
+            "required if no seed shows the failure without it. Only one was changed at a time, and "
             "the times of the steps stayed the same. With other times, less may be required.",
             all_.adaptation.shown, kRehearsals));
     }

@@ -130,7 +130,7 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
     const auto run = read_saved_run(folder);
     say(common,
         fmt::format(
-            "This is a run on a real Kafka, so only its plan is used. The anomaly to "
+            "This is a run on a real Kafka, so only its plan is used. The failure to "
             "confirm is that of the model, which can be another one. On Kafka, {}.",
             run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
 }
@@ -364,14 +364,14 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
     const Adaptation& adaptation = all.adaptation;
     say(common,
         fmt::format(
-            "Looking for this anomaly on Kafka {}: {}. The model shows it with {} of {} seeds.",
+            "Looking for this failure on Kafka {}: {}. The model shows it with {} of {} seeds.",
             all.kafka.version, to_words(adaptation.anomaly), adaptation.shown, kRehearsals));
     if (!all.fallback.empty()) say(common, all.fallback);
     for (const std::string& change : adaptation.changes)
         say(common, fmt::format("The plan was changed for real processes: {}.", change));
     if (adaptation.shown * 2 < kRehearsals) {
         say(common,
-            "Warning: the anomaly depends on exact timing, so the attempts will probably miss it, "
+            "Warning: the failure depends on exact timing, so the attempts will probably miss it, "
             "and a miss says little about the model. If this plan was shrunk, confirm the original "
             "run instead.");
     }

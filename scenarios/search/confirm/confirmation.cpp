@@ -52,7 +52,7 @@ void add_attempts(Document& page, const Confirmation& all) {
     results.push_back(
         {{"model", fmt::format("model/{}/{}", model, kReportFile)},
          seed_text(all.adaptation.plan.seed),
-         fmt::format("The model shows the anomaly with {} of {} seeds, and {} with this one.",
+         fmt::format("The model shows the failure with {} of {} seeds, and {} with this one.",
                      all.adaptation.shown, kRehearsals,
                      shows(all.adaptation.anomaly, all.model.summary.verdict) ? "also" : "not")});
     page.heading("Attempts");
@@ -118,14 +118,14 @@ std::string_view Confirmation::result() const {
 
 std::string Confirmation::attempts_in_words() const {
     if (shown() && shown()->is_replayable()) {
-        return fmt::format("Kafka {} shows the anomaly with seed {}", kafka.version,
+        return fmt::format("Kafka {} shows the failure with seed {}", kafka.version,
                            seed_text(shown()->seed));
     }
     if (shown())
-        return fmt::format("Kafka {} showed the anomaly in attempt {}", kafka.version,
+        return fmt::format("Kafka {} showed the failure in attempt {}", kafka.version,
                            attempts.size());
     std::string words =
-        fmt::format("Kafka {} did not show the anomaly in {} attempt{}", kafka.version,
+        fmt::format("Kafka {} did not show the failure in {} attempt{}", kafka.version,
                     attempts.size(), attempts.size() == 1 ? "" : "s");
     if (const auto idle = count(KafkaRun::Ending::kIdle); idle > 0)
         words += fmt::format("; in {} a fault had no effect", idle);
@@ -140,21 +140,21 @@ std::string Confirmation::guarantee_in_words() const {
 }
 
 std::string Confirmation::control_in_words() const {
-    if (!shown()) return "There is no control run, because no attempt showed the anomaly";
+    if (!shown()) return "There is no control run, because no attempt showed the failure";
     if (adaptation.shown == 0)
-        return "There is no control run, because the model does not show the anomaly with the "
+        return "There is no control run, because the model does not show the failure with the "
                "changed plan";
     if (!adaptation.control)
-        return "There is no control run, because the anomaly depends on no single fault of the "
+        return "There is no control run, because the failure depends on no single fault of the "
                "plan";
     if (!control) return "The control run was interrupted";
     if (control->ending == KafkaRun::Ending::kNoVerdict)
         return "The control run had no verdict: " + control->summary;
     if (is_control_affected()) {
-        return "The control run shows the anomaly too. Kafka does not need the omitted fault for "
+        return "The control run shows the failure too. Kafka does not need the omitted fault for "
                "it, so the cause may differ from the cause on the model";
     }
-    return "The control run does not show the anomaly: " + control->summary;
+    return "The control run does not show the failure: " + control->summary;
 }
 
 const checkers::CaveatInfo* Confirmation::cause() const {
@@ -225,7 +225,7 @@ std::string Confirmation::json() const {
 }
 
 std::string result_in_words(const KafkaRun& real_run) {
-    constexpr const char* kResults[] = {"Anomaly shown", "Anomaly not shown",
+    constexpr const char* kResults[] = {"Failure shown", "Failure not shown",
                                         "A fault had no effect", "No verdict"};
     std::string words = fmt::format("{}: {}.", kResults[static_cast<std::size_t>(real_run.ending)],
                                     real_run.summary);

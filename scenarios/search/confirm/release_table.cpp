@@ -19,7 +19,7 @@ using enum ReleaseTable::Result;
 
 /// The name in JSON and the words for each ReleaseTable::Result.
 constexpr std::pair<const char*, const char*> kResultsOfReleases[] = {
-    {"shown", "anomaly shown"},
+    {"shown", "failure shown"},
     {"other-violation", "violated in another way"},
     {"held", "the guarantee held"},
     {"not-reached", "the state was not reached"},
@@ -33,7 +33,7 @@ ReleaseTable::Row row_of_attempt(const ReleaseRuns& runs, const KafkaRun& attemp
     if (attempt.ending == KafkaRun::Ending::kShown) row.result = kShown;
     if (row.result != kNoVerdict || attempt.ending == KafkaRun::Ending::kNoVerdict) return row;
     if (attempt.is_undecided) {
-        row.detail = "a guarantee that the anomaly violates is undecided";
+        row.detail = "a guarantee that the failure violates is undecided";
         return row;
     }
     // The hints of such an attempt begin with the faults that had no effect.
@@ -97,8 +97,8 @@ reports::Document ReleaseTable::document(bool is_plan_of_model) const {
     for (char& each : label) each = static_cast<char>(std::toupper(each));
     const bool is_bug = exit_code() == ExitCode::kHeld && not_guaranteed_.empty();
     reports::Document page(is_bug ? reports::Tone::kBad : reports::Tone::kUnsure, label,
-                           shown.empty() ? "No release has shown the anomaly"
-                                         : "The anomaly occurs on Kafka " + reports::listed(shown));
+                           shown.empty() ? "No release has shown the failure"
+                                         : "The failure occurs on Kafka " + reports::listed(shown));
     page.paragraph(fmt::format("Assize looked for {}.", anomaly_));
     if (!not_guaranteed_.empty())
         page.paragraph("This is not a Kafka bug, because " + not_guaranteed_ + ".");

@@ -278,7 +278,7 @@ Document swept_response(const Sweep& sweep) {
                                 ? Document(Tone::kBad, "DATA LOST",
                                            runs(lost, "lost acknowledged records") + outcome)
                                 : Document(Tone::kBad, "AFFECTED",
-                                           runs(affected, "had an impact on records") + outcome);
+                                           runs(affected, "had an effect on records") + outcome);
         document.paragraph("These effects are allowed or expected, so the runs do not fail.");
         return document;
     }

@@ -159,7 +159,7 @@ TEST(AuditReport, the_impact_on_an_assumed_client_is_neither_the_response_nor_a_
     AuditResult result = harmless_audit();
     do_damage(result, 0, Impact::kSkipped).concern = Concern::kAssumedClient;
     EXPECT_SHOWN(response_line(result), "UNDECIDED: The cluster survives 2 of 3");
-    EXPECT_SHOWN(audit_text(result), "Some impacts of crash depend on a client");
+    EXPECT_SHOWN(audit_text(result), "Some effects of crash depend on a client");
     EXPECT_EQ(exit_code_of_audit(result), ExitCode::kUndecided);
     do_damage(result, 2, Impact::kReordered);
     EXPECT_SHOWN(response_line(result), "AT RISK: One lost disk reorders");
@@ -319,7 +319,7 @@ TEST(AuditReport, harms_are_parsed_by_their_names) {
     EXPECT_TRUE(parse_impacts("torn,wrong"));
     EXPECT_EQ(parse_impacts("any").value().size(), kAllImpacts.size());
     EXPECT_SHOWN(parse_impacts("lost,loss").error(),
-                 "\"loss\" is not an impact; expected lost, not");
+                 "\"loss\" is not an effect; expected lost, not");
     EXPECT_FALSE(parse_impacts(""));
 }
 

@@ -164,7 +164,7 @@ TEST(PriceOfFix, begins_with_an_outage_that_is_new_harm) {
     after.columns[Impact::kReadOutage] = {.cause = "no leader",
                                           .longest = sim::Duration::seconds(116)};
     EXPECT_EQ(price_of(std::vector{&before}, std::vector<const ImpactColumns*>{&after}),
-              "The longest read outage grows from 0 to 116 s, which is a new impact.");
+              "The longest read outage grows from 0 to 116 s, which is a new effect.");
     EXPECT_EQ(price_of(std::vector<const ImpactColumns*>{&after}, std::vector{&before}),
               "Latency, failed sends and outages were no worse in these runs.");
 }

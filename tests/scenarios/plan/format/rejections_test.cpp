@@ -387,8 +387,8 @@ TEST(Rejections, are_short_when_a_word_is_long) {
 
 TEST(Rejections, are_properties_that_there_are_not) {
     EXPECT_EQ(rejection(with("[expect]\n\"durability.acked-survive\" = \"violated\"\n")),
-              "s.toml:23:1: there is no property 'durability.acked-survive' (did you mean "
-              "durability.acked-survives?); assize list properties names all\n");
+              "s.toml:23:1: there is no guarantee 'durability.acked-survive' (did you mean "
+              "durability.acked-survives?); assize list guarantees names all\n");
     EXPECT_EQ(rejection(with("[expect]\n\"order.key\" = \"broken\"\n")),
               "s.toml:23:15: expected one of held, violated, vacuous, undecided, found 'broken'\n");
 }

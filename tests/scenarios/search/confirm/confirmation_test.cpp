@@ -28,7 +28,7 @@ Confirmation with_attempts(const std::vector<Ending>& endings, bool is_replayabl
 
 TEST(ConfirmedSeed, is_that_of_the_attempt_that_shows_the_anomaly) {
     const Confirmation all = with_attempts({Ending::kMissed, Ending::kShown}, true);
-    EXPECT_EQ(all.attempts_in_words(), "Kafka 4.4.0 shows the anomaly with seed 8");
+    EXPECT_EQ(all.attempts_in_words(), "Kafka 4.4.0 shows the failure with seed 8");
     const auto json = nlohmann::json::parse(all.json());
     EXPECT_EQ(json.at("seed"), 8);
     EXPECT_EQ(json.at("clock"), "virtual");
@@ -37,15 +37,15 @@ TEST(ConfirmedSeed, is_that_of_the_attempt_that_shows_the_anomaly) {
 
 TEST(ConfirmedSeed, is_not_claimed_if_real_time_influenced_the_run) {
     const Confirmation all = with_attempts({Ending::kMissed, Ending::kShown}, false);
-    EXPECT_EQ(all.attempts_in_words(), "Kafka 4.4.0 showed the anomaly in attempt 2");
+    EXPECT_EQ(all.attempts_in_words(), "Kafka 4.4.0 showed the failure in attempt 2");
     EXPECT_EQ(nlohmann::json::parse(all.json()).at("replayable"), false);
 }
 
 TEST(ConfirmedSeed, is_missing_if_no_attempt_shows_the_anomaly) {
     const Confirmation all = with_attempts({Ending::kMissed, Ending::kIdle}, true);
     EXPECT_EQ(all.attempts_in_words(),
-              "Kafka 4.4.0 did not show the anomaly in 2 attempts; in 1 a fault had no effect");
-    EXPECT_THAT(all.control_in_words(), HasSubstr("no attempt showed the anomaly"));
+              "Kafka 4.4.0 did not show the failure in 2 attempts; in 1 a fault had no effect");
+    EXPECT_THAT(all.control_in_words(), HasSubstr("no attempt showed the failure"));
     EXPECT_TRUE(nlohmann::json::parse(all.json()).at("seed").is_null());
 }
 

@@ -59,10 +59,10 @@ class Painter {
 
   // Lanes that are moved out of sight must not cover the times or the texts.
   withinLanes(paint) {
-    const {context, layout} = this;
+    const {context, layout, timeline} = this;
     context.save();
     context.beginPath();
-    context.rect(layout.ruler, 0, layout.lanesWidth, this.height);
+    context.rect(layout.ruler, 0, layout.lanesWidth, Math.min(timeline.yOf(timeline.rows), this.height));
     context.clip();
     paint();
     context.restore();

@@ -4,7 +4,8 @@
 // Returns rows of [seconds, lag, lag ...] in records: for each group those that it has not committed,
 // and those that it has not processed.
 function groupLagRows(events, describer, most = 4000) {
-  const moves = [...groupPositions(events), ...highWatermarks(events, describer)]
+  const ofGroups = groupPositions(events);
+  const moves = [...ofGroups, ...ofGroups.length ? highWatermarks(events, describer) : []]
     .sort((a, b) => a.index - b.index);
   const positions = new Map();  // By name, then by partition.
   const ends = new Map();       // High watermarks, by partition.
@@ -76,7 +77,6 @@ function transactionalCommits(events) {
 }
 
 function highWatermarks(events, describer) {
-  if (!processings(events).length) return [];
   return events.ofKind("high_watermark_moved")
     .filter((index) => events.field(index, "reason") === "leader")
     .map((index) => ({index, partition: describer.partition(index),

@@ -17,7 +17,9 @@ function showAccounts(run) {
       ...(lines.length ? [element("pre", {}, lines.join("\n"))] : []));
   }
   fillSection("readers", run.readers,
-    ["Reader", "Topic", "Acknowledged", "Processed", "Before its start", "Skipped", "Lost",
+    ["Reader", "Topic", "Acknowledged",
+     run.clients ? "Processed, or fetched by a real client" : "Processed",
+     "Before its start", "Skipped", "Lost",
      "Deleted", "Aborted", "Pending", "Not checked"],
     (each) => [each.kind === "consumer" ? each.reader
       : `${each.kind.replace("_", " ")} ${each.reader}`,

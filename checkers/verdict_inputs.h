@@ -1,7 +1,8 @@
 #pragma once
 
 // The inputs of a verdict, apart from the trace. CheckerSet turns them into the verdict, and
-// nothing changes the verdict afterwards (docs/internals/adr/0015).
+// nothing changes the verdict afterwards
+// (docs/internals/decisions.md#detect-then-judge-then-explain).
 
 #include <functional>
 #include <optional>

@@ -1,5 +1,6 @@
 # Lets clang optimise the hot sources by the counts that cmake/count_branches.py has recorded
-# (docs/internals/adr/0028). A function that has changed since is optimised without them.
+# (docs/internals/building.md#which-code-is-optimised). A function that has changed since is
+# optimised without them.
 
 set(ASSIZE_COUNTS "" CACHE STRING "Whether the build records (generate) or reads (use) the counts")
 

@@ -17,7 +17,7 @@ macro(assize_find_library name package oldest)
 endmacro()
 
 # Linked statically: fiber switches call Boost.Context, and each call through the shared library
-# takes three times as long (docs/internals/adr/0002).
+# takes three times as long.
 option(Boost_USE_STATIC_LIBS "Link Boost statically" ON)
 assize_find_library("Boost" Boost 1.74 COMPONENTS fiber context)
 

@@ -1,5 +1,5 @@
-# Builds that count what the program executes: the preset `package` (docs/internals/adr/0027), and
-# the preset `coverage` (tests/coverage).
+# Builds that count what the program executes: the preset `package`
+# (docs/internals/building.md#packages), and the preset `coverage` (tests/coverage).
 
 # The preset `package` optimises these libraries with a profile and at link time. The commands and
 # the gateway of `serve` are compiled as in the preset `gcc`, because no hunt executes them.

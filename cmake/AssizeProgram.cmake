@@ -12,9 +12,9 @@ endfunction()
 # assize_run_program(NAME SOURCES ... FROM <targets>)
 #
 # Adds a program that is linked from the objects of the targets, without their units that are
-# NOT_FOR_RUN (docs/internals/adr/0020). It depends on these files, not on the targets, which would
-# build all units. Only Ninja can do that. The program is not installed, and exists only where units
-# do.
+# NOT_FOR_RUN (docs/internals/building.md#assize-run). It depends on these files, not on the
+# targets, which would build all units. Only Ninja can do that. The program is not installed, and
+# exists only where units do.
 function(assize_run_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;FROM")
   if(NOT ASSIZE_UNITS OR ASSIZE_COVERAGE OR NOT CMAKE_GENERATOR STREQUAL "Ninja")

@@ -1,5 +1,6 @@
-# How sources are compiled (docs/internals/adr/0028). Parsing headers and optimising take most of a
-# build, so the sources of a unit are compiled as one file, and only the hot ones are optimised.
+# How sources are compiled (docs/internals/building.md#which-code-is-optimised). Parsing headers and
+# optimising take most of a build, so the sources of a unit are compiled as one file, and only the
+# hot ones are optimised.
 
 option(ASSIZE_UNITS "Compile many sources as one file, and optimise only the hot ones" OFF)
 

@@ -4,7 +4,7 @@
     cmake/count_branches.py
 
 It builds the preset `counts`, and needs the packages libclang-rt-19-dev and llvm-19
-(docs/internals/adr/0028).
+(docs/internals/building.md#which-code-is-optimised).
 """
 
 import os

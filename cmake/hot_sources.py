@@ -4,7 +4,7 @@
     cmake/hot_sources.py
 
 It builds the preset `profile`, and needs the packages linux-perf and llvm-19
-(docs/internals/adr/0028).
+(docs/internals/building.md#which-code-is-optimised).
 """
 
 import os

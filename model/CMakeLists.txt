@@ -23,5 +23,5 @@ assize_precompile(assize_model model/broker/services.h model/events.h model/meta
 
 assize_unit(assize_model control controller coordinator group transaction znodes zookeeper)
 # The folders on the path of a record are one unit, so that the compiler can inline calls between
-# them (docs/internals/adr/0012).
+# them (docs/internals/building.md#units).
 assize_unit(assize_model records . ${message_sources} "${key_table}")

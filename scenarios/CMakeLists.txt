@@ -49,7 +49,7 @@ assize_precompile(
   scenarios/run/run.h scenarios/run/run_folder.h scenarios/run/target/world.h)
 
 # The cache keeps what supervised JVMs have written for each state of this code
-# (docs/internals/adr/0033).
+# (docs/internals/decisions.md#warm-jvms).
 set(folders ../sim kafka/clients kafka/hooks kafka/nodes kafka/warm)
 set(supervisor "")
 foreach(suffix IN ITEMS .cpp .h .java)
@@ -68,7 +68,8 @@ add_custom_command(
 add_custom_target(assize_sum_of_supervisor DEPENDS "${sum}")
 add_dependencies(assize_scenarios assize_sum_of_supervisor)
 
-# `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/internals/adr/0020).
+# `./assize run` does not wait for the units that are NOT_FOR_RUN
+# (docs/internals/building.md#assize-run).
 assize_unit(assize_scenarios batch NOT_FOR_RUN search/batch kafka testing plan/format/fault_json.cpp
             plan/format/schema.cpp run/monitor/status_json.cpp)
 assize_unit(assize_scenarios plans plan run)

@@ -21,7 +21,7 @@ private:
 };
 
 /// Gives the same order as std::ranges::stable_sort, for a container with size() and [].
-/// The algorithm is compiled once, and not for each caller (docs/internals/adr/0014).
+/// The algorithm is compiled once, and not for each caller.
 template <class Container, class Less = std::less<>, class Projection = std::identity>
 void stable_sort(Container& container, Less less = {}, Projection projection = {}) {
     struct Elements final : Sortable {

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Builds the packaged program with a profile and link-time optimisation (docs/internals/adr/0027).
+"""Builds the packaged program with a profile and link-time optimisation
+(docs/internals/building.md#packages).
 
     optimise.py
 

@@ -8,7 +8,7 @@
 namespace assize::scenarios::real {
 
 /// Runs a plan like scenarios::run(), but with the real nodes that Plan::on names and the real
-/// clients that Plan::clients names (see docs/internals/adr/0022, 0024 and 0025). Their settings
+/// clients that Plan::clients names (see docs/internals/decisions.md#real-kafka). Their settings
 /// and logs stay in RunOptions::nodes_folder. All processes are stopped before the function
 /// returns.
 ///

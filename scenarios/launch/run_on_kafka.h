@@ -1,7 +1,7 @@
 #pragma once
 
 // This file implements the option --on, which runs a plan on real Kafka. The reduced program
-// `assize-run` does not link run_on_kafka.cpp (see docs/internals/adr/0020).
+// `assize-run` does not link run_on_kafka.cpp (see docs/internals/building.md#assize-run).
 
 #include <string>
 

@@ -209,7 +209,7 @@ RunResult run(const Plan& plan, const RunOptions& options = {});
 
 /// Sets the function to which run() passes the plans that have real processes. It is not
 /// called directly, because the program `assize-run` does not contain it (see
-/// docs/internals/adr/0020). Without it, such a plan gets an error.
+/// docs/internals/building.md#assize-run). Without it, such a plan gets an error.
 void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions));
 
 }  // namespace assize::scenarios

@@ -131,7 +131,7 @@ class Results:
     def __init__(self, file: Path):
         self.file = file
         lines = file.read_text().splitlines() if file.exists() else []
-        # Files of earlier versions also have hunts with guidance: see docs/internals/adr/0019.
+        # Only hunts with fresh seeds count (docs/internals/decisions.md#fresh-seeds).
         self.hunts = {(each["bug"], each["seed"]): each for each in map(json.loads, lines)
                       if "mode" not in each or each["mode"] == "none"}
 

@@ -12,7 +12,6 @@ import re
 import shutil
 import subprocess
 import sys
-import time
 import tomllib
 from collections import Counter, defaultdict
 from pathlib import Path
@@ -149,8 +148,8 @@ def main() -> None:
     text = f"\n{result['runs']} runs from seed {result['seed']}:\n\n{tables(lines, by_reason)}"
     print(f"{text}\nEach line: {REPORT / 'index.html'}")
     if arguments.write:
-        text = (f"\nWe measured {result['runs']:,} runs from seed {result['seed']} in "
-                f"{time.strftime('%B %Y')}:\n\n{totals(lines, by_reason)}")
+        text = (f"\nThese figures are from {result['runs']:,} runs, starting with seed "
+                f"{result['seed']}:\n\n{totals(lines, by_reason)}")
         PAGE.write_text(PAGE.read_text().partition(PAGE_MARK)[0] + PAGE_MARK + text)
 
 

@@ -1,7 +1,7 @@
 """Names that clash when sources are compiled together.
 
-The sources of a folder are compiled in one file or a few (docs/internals/adr/0012), so what one of
-them declares in an unnamed namespace (a hidden name) is visible in the others.
+The sources of a folder are compiled in one file or a few (docs/internals/building.md#units), so
+what one of them declares in an unnamed namespace (a hidden name) is visible in the others.
 Two hidden names that are
 equal do not compile. If a header declares the same name in an outer namespace, the other sources
 use the hidden one without a warning.

@@ -1,6 +1,7 @@
 #pragma once
 
-// Copies of Kafka's jars whose code calls Hooks.java. See docs/internals/adr/0034.
+// Copies of Kafka's jars whose code calls Hooks.java. See
+// docs/internals/decisions.md#rewritten-jars.
 
 #include <cstdint>
 #include <filesystem>

@@ -2,7 +2,7 @@
 
 // A warm JVM has already run a cluster and its clients, so their classes are loaded and their code
 // is compiled. It is saved as an image in the cache, and each node and each Java client of a run is
-// a copy of it. See docs/internals/adr/0033.
+// a copy of it. See docs/internals/decisions.md#warm-jvms.
 
 #include <cstdint>
 #include <filesystem>

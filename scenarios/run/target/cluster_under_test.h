@@ -53,7 +53,8 @@ protected:
 
 /// The nodes of a run, which are either simulated by the model or real processes
 /// (scenarios/kafka/). In both cases each node has a simulated host and a simulated process with
-/// the node's name, and faults are applied to these (see docs/internals/adr/0022).
+/// the node's name, and faults are applied to these (see
+/// docs/internals/decisions.md#real-nodes-follow).
 ///
 /// Functions without a comment are documented in model::Cluster. No function waits for a node.
 class ClusterUnderTest {

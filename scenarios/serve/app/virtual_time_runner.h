@@ -21,8 +21,9 @@ namespace assize::scenarios::serve {
 /// Fails: This machine does not allow virtual time, or the folder cannot be created.
 sim::Result<os::PrivateFolder, std::string> prepare_virtual_time();
 
-/// Runs the command under the supervisor, in a simulation of its own (see docs/internals/adr/0026).
-/// That simulation has its own thread, which runs only while the caller waits for it.
+/// Runs the command under the supervisor, in a simulation of its own (see
+/// docs/internals/decisions.md#two-simulations). That simulation has its own thread, which runs
+/// only while the caller waits for it.
 class VirtualTimeRunner final : public CommandRunner {
 public:
     /// The command's clock starts at `date`, which is counted from sim::kWallEpoch. Its output and

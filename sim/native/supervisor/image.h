@@ -2,7 +2,7 @@
 
 // An image is a file with the state of one process, from which any number of copies can start. It
 // has the effect of fork(), but also copies the threads, and outlives this process. All copies
-// share the pages that they do not change. See docs/internals/adr/0033.
+// share the pages that they do not change. See docs/internals/decisions.md#warm-jvms.
 //
 // An image has the memory, the threads with their ids, the signal handlers, and the names and
 // positions of the open files. A thread that waits in a system call makes that call again.

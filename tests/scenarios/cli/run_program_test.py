@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""The program of the first verdict does the same as the whole one (docs/internals/adr/0020).
+"""The program of the first verdict does the same as the whole one
+(docs/internals/building.md#assize-run).
 
     run_program_test.py ASSIZE ASSIZE_RUN
 """

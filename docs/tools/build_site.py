@@ -9,6 +9,7 @@ page that the navigation leaves out, are errors.
 """
 
 import html
+import json
 import os
 import re
 import shutil
@@ -28,8 +29,7 @@ from citations import anchor_of
 
 LINK = re.compile(r"^```.*?^```|(?<=\]\()([^)#\s:]+)(#[^)\s]*)?(?=\))", re.MULTILINE | re.DOTALL)
 PICTURES = {".svg", ".png"}
-# Each of these pages is reached from a table or a list, and would make the navigation too long.
-UNLISTED = ("findings/confirmed/", "internals/adr/0")
+HEADING = re.compile(r"^```.*?^```|^#{1,3} +([^\n]+)$", re.MULTILINE | re.DOTALL)
 FILE_PAGE = """<!doctype html>
 <html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>{name}</title><body style="font-family: sans-serif; margin: 1em">
@@ -118,6 +118,18 @@ def errors_in(site: Path) -> list[str]:
     return errors
 
 
+def sections_of(page: Path) -> list[dict[str, str]]:
+    """Returns the sections of a page for search.js, with links and code marks as plain text."""
+    text = re.sub(r"!?\[([^]]*)\]\([^)]*\)", r"\1", page.read_text(encoding="utf-8"))
+    headings = [match for match in HEADING.finditer(text) if match[1]]
+    path = re.sub(r"README\.md$", "index.md", page.relative_to(DOCS).as_posix())
+    ends = [match.start() for match in headings[1:]] + [len(text)]
+    return [{"address": f"{path.removesuffix('.md')}.html#{anchor_of(match[1])}",
+             "page": headings[0][1].replace("`", ""), "heading": match[1].replace("`", ""),
+             "text": text[match.end():end].replace("`", "")}
+            for match, end in zip(headings, ends)]
+
+
 def pages_in(navigation: list | dict | str) -> list[str]:
     if isinstance(navigation, str):
         return [navigation]
@@ -135,19 +147,21 @@ def build_site(site: Path) -> list[str]:
             sources.add_page(page)
         if sources.errors:
             return sources.errors
-        shutil.copy(TOOLS / "site.css", folder)
+        for name in "site.css", "search.js":
+            shutil.copy(TOOLS / name, folder)
+        sections = [section for page in pages for section in sections_of(page)]
+        Path(folder, "sections.js").write_text(f"const SECTIONS = {json.dumps(sections)};\n")
         config = load_config(str(TOOLS / "mkdocs.yml"), docs_dir=folder, site_dir=str(site))
         # The same link must work on the site and in the repository.
         config["mdx_configs"]["toc"]["slugify"] = lambda heading, _: anchor_of(heading)
         build(config)
     names = {page.relative_to(DOCS).as_posix() for page in pages} - set(pages_in(config["nav"]))
     return errors_in(site) + [f"docs/{name}: add this page to docs/tools/mkdocs.yml"
-                              for name in sorted(names) if not name.startswith(UNLISTED)]
+                              for name in sorted(names)]
 
 
 if __name__ == "__main__":
     SITE = Path(sys.argv[1]).resolve()
     if found := build_site(SITE):
         sys.exit("\n".join(found))
-    print(f"The manual is in {SITE}/index.html. Its search needs a server, such as:\n"
-          f"  python3 -m http.server --bind 127.0.0.1 --directory {SITE}")
+    print(f"The manual is in {SITE}/index.html")

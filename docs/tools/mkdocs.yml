@@ -9,8 +9,10 @@ theme:
   palette:
     primary: blue grey
     accent: blue
-  features: [navigation.indexes, navigation.top, search.highlight]
+  features: [navigation.indexes, navigation.top]
 extra_css: [site.css]
+extra_javascript: [sections.js, search.js]
+plugins: [] # search.js replaces the default search.
 
 markdown_extensions:
   - tables

@@ -20,3 +20,4 @@ assize_script_test(explore_report SCRIPT html/explore_test.py LABEL cli
                    ARGUMENTS $<TARGET_FILE:assize> Chromium)
 assize_script_test(explore_report_in_firefox SCRIPT html/explore_test.py LABEL cli_slow
                    ARGUMENTS $<TARGET_FILE:assize> Firefox)
+assize_script_test(manual_search SCRIPT html/manual_search_test.py LABEL cli_slow)

@@ -22,8 +22,8 @@ RUNS_OF_SPEED = 200
 NOTHING_RAN = 4  # As in scenarios/run/exit_code.h.
 
 TABLE = """\
-| name | bug | ticket | versions | breaks | runs | faults | |
-|---|---|---|---|---|---:|---:|---|
+| name | bug | ticket | versions | breaks | faults | |
+|---|---|---|---|---|---:|---|
 """
 
 
@@ -161,8 +161,6 @@ class Results:
 
 
 def runs_in_words(median) -> str:
-    if not median:
-        return ""
     return f"{'' if median['found'] else 'over '}{median['runs']} ({median['hunts']})"
 
 
@@ -186,12 +184,10 @@ def page_in(docs: Path) -> Path:
 
 
 def write_page(assize: Assize, results: Results, docs: Path):
-    """Replaces the table of the page. A bug without hunts keeps the runs that it had there."""
+    """Replaces the table of the page."""
     (docs / "museum").mkdir(parents=True, exist_ok=True)
     page, rows = page_in(docs), []
-    text, _, table = (page.read_text() if page.exists() else "").partition(TABLE)
-    old_rows = [line.split(" | ") for line in table.splitlines()]
-    old_runs = {cells[0].strip("|` "): cells[5] for cells in old_rows if len(cells) > 5}
+    text = (page.read_text() if page.exists() else "").partition(TABLE)[0]
     for name, bug in assize.museum().items():
         file, picture = f"museum/{name}.toml", f"museum/{name}.svg"
         guarantee = faults = links = ""
@@ -199,9 +195,8 @@ def write_page(assize: Assize, results: Results, docs: Path):
             assize.draw(plan, docs / picture)
             guarantee, faults = f"`{guarantee_of(plan)}`", str(plan.count("[[fault]]"))
             links = f"[plan]({file}), [picture]({picture})"
-        runs = runs_in_words(results.median(name)) or old_runs.get(name, "")
-        cells = [f"`{name}`", bug["meaning"], bug["source"], bug["versions"], guarantee, runs,
-                 faults, links]
+        cells = [f"`{name}`", bug["meaning"], bug["source"], bug["versions"], guarantee, faults,
+                 links]
         rows.append(f"| {' | '.join(cells)} |\n")
     page.write_text(text + TABLE + "".join(rows))
 

@@ -112,7 +112,7 @@ class ReadmeRun(unittest.TestCase):
 
     def test_the_python_of_the_page_about_testing_is_the_example_that_is_tested(self):
         example = (ROOT / "docs/examples/test_orders.py").read_text(encoding="utf-8")
-        page = (ROOT / "docs/guides/applications.md").read_text(encoding="utf-8")
+        page = (ROOT / "docs/guides/fixtures.md").read_text(encoding="utf-8")
         self.assertIn(("python", example), FENCED.findall(page))
 
 

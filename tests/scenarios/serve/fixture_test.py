@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The Python package with its pytest plugin, and the examples of docs/guides/applications.md.
+"""The Python package with its pytest plugin, and the examples of docs/guides/fixtures.md.
 
     fixture_test.py PROGRAM
 """
@@ -152,7 +152,7 @@ class Fixture(ServeTest):
 
     def test_the_example_for_pytest_is_in_the_guide_and_passes(self):
         example = ROOT / "docs/examples/test_orders.py"
-        self.assertIn(example.read_text(), (ROOT / "docs/guides/applications.md").read_text())
+        self.assertIn(example.read_text(), (ROOT / "docs/guides/fixtures.md").read_text())
         self.assertEqual(self.pytest(example, "--assize=--speed 3"), 0, self.said)
         self.assertEqual(self.kept(), set())
 

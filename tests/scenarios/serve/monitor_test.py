@@ -17,7 +17,7 @@ import urllib.request
 from serving import DEBIAN_PYTHON, PROGRAMS, ROOT, ServeTest, assize, property_of, violated
 
 EXAMPLES = ROOT / "docs/examples"
-PAGE = (ROOT / "docs/guides/applications.md").read_text()
+PAGE = (ROOT / "docs/reference/sessions.md").read_text()
 
 
 def samples(text: str) -> dict[str, float]:

@@ -1,15 +1,16 @@
-#!/usr/bin/python3
-"""Measures how far the model and a real Kafka agree, and writes docs/findings/fidelity.md, and a
-page in docs/findings/confirmed for each finding that Kafka showed. A section of the page stays as
-it is if --out has no results for it.
+#!/usr/bin/env python3
+"""Measures how far the model and a real Kafka agree, and prints the differences.
 
     fidelity.py scenarios             draws scenarios of the library at random, and runs them on
                                       the model and on real nodes
     fidelity.py clients               draws scenarios with groups, transactions or retries, and
                                       runs them with simulated clients and with Java clients
     fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka, the limits that
-                                      have `cause_in`, and the open plans
-    fidelity.py page                  only writes the page, from the results so far
+                                      have `cause_in`, and the open plans. It stores the confirmed
+                                      runs for docs/reference/caveats.md
+    fidelity.py report                only prints the report, from the results so far
+
+A difference is unexplained until docs/findings/fidelity.md has a list item for it.
 
 The draw changes when the library does. To repeat a comparison, give the names of its scenarios.
 
@@ -29,11 +30,13 @@ import time
 from dataclasses import dataclass
 from pathlib import Path
 
-import confirmed_pages
-import fidelity_page
+import confirmed_runs
+import fidelity_report
 
 ROOT = Path(__file__).resolve().parents[2]
 NO_KAFKA, INTERRUPTED = 69, 130
+# The number of scenarios that each comparison draws, and the seed of the draw.
+DRAWS = {"scenarios": (40, 1), "clients": (30, 2)}
 
 
 @dataclass
@@ -141,7 +144,7 @@ def real_job_for(model: Job, options):
 def compare_drawn(names: list, options, on_end) -> list:
     """Shuffles the names, and runs them until enough scenarios have a verdict on both sides.
     Returns the jobs with real processes."""
-    count, seed = fidelity_page.DRAWS[options.what]
+    count, seed = DRAWS[options.what]
     names = sorted(names)
     random.Random(seed).shuffle(names)
     view = ["--clients-only"] if options.what == "scenarios" else []
@@ -169,7 +172,7 @@ def confirm_all(names: list, options, on_end) -> list:
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=["scenarios", "clients", "findings", "page"])
+    parser.add_argument("what", choices=["scenarios", "clients", "findings", "report"])
     parser.add_argument("names", nargs="*", metavar="NAME", help="default: all")
     parser.add_argument("-j", "--jobs", type=int, default=1, choices=range(1, 65), metavar="N",
                         help="real clusters at a time")
@@ -182,12 +185,16 @@ def parse_options():
     parser.add_argument("--on", help="default: the release that the model follows")
     parser.add_argument("--program", type=Path, default=ROOT / "build/release/bin/assize")
     parser.add_argument("--out", type=Path, default=ROOT / "out/fidelity")
-    parser.add_argument("--page", type=Path, default=ROOT / "docs/findings/fidelity.md")
-    parser.add_argument("--explanations", type=Path, default=Path(__file__).with_suffix(".toml"))
+    parser.add_argument("--explanations", type=Path, default=ROOT / "docs/findings/fidelity.md",
+                        help="the page that explains the differences")
+    parser.add_argument("--confirmed", type=Path, default=confirmed_runs.FILE,
+                        help="the file that stores the confirmed runs")
     options = parser.parse_intermixed_args()
     options.program = options.program.resolve()
     if not options.program.exists():
         parser.error(f"{options.program} does not exist; ./assize doctor builds it")
+    if not options.explanations.is_file():
+        parser.error(f"{options.explanations} does not exist")
     return options
 
 
@@ -195,25 +202,23 @@ def main():
     options = parse_options()
     known = subjects(options.program)
 
-    def write_page(job=None):
-        notes = fidelity_page.explanations_in(options.explanations, known)
-        before = options.page.read_text("utf-8") if options.page.exists() else ""
-        options.page.write_text(fidelity_page.page(options.out, known, notes, before), "utf-8")
-        confirmed_pages.write_pages(options.out / "findings", known, notes["causes"],
-                                    options.page.with_name("confirmed"))
-        if job:
-            print(f"{job.file.parent.name}: exit code {job.process.returncode} after "
-                  f"{time.monotonic() - job.started:.0f} s", flush=True)
+    def announce(job: Job) -> None:
+        print(f"{job.file.parent.name}: exit code {job.process.returncode} after "
+              f"{time.monotonic() - job.started:.0f} s", flush=True)
 
     jobs = []
-    if options.what != "page":
+    if options.what != "report":
         everything = known[options.what]
         if unknown := [name for name in options.names if name not in everything]:
             sys.exit(f"not among the {options.what}: {', '.join(unknown)}")
         measure = confirm_all if options.what == "findings" else compare_drawn
-        jobs = measure(options.names or everything, options, write_page)
-    write_page()
-    print(f"wrote {options.page}")
+        jobs = measure(options.names or everything, options, announce)
+    if options.what == "findings":
+        for job in jobs:
+            name = job.file.parent.name
+            if name in known["caveats"] and (found := verdict_of(job)):
+                confirmed_runs.record(name, found, options.confirmed)
+    print(fidelity_report.report(options.out, options.explanations.read_text("utf-8")))
     if left := [job.file.parent.name for job in jobs if not job.file.exists()]:
         sys.exit(f"without a result: {', '.join(left)}")
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Each Kafka bug in the README has a Java program that shows the bug on a real Kafka.
+"""Each Kafka bug with a page of its own has a Java program that shows it on a real Kafka.
 
     reproductions_test.py
 
-The README links to the page of each bug, and that page links to the program. The page also has a
-text for Kafka's tracker.
+The table in docs/findings/README.md links to the page of each bug, and that page links to the
+program. The program starts with a text for Kafka's tracker.
 """
 
 import re
@@ -15,23 +15,19 @@ from pathlib import Path
 
 from kafka_jars import HERE, java
 
-ROOT = HERE.parents[1]
-# It is not known whether this bug can occur on a real file system.
-NOT_IN_README = "docs/findings/truncation-not-synced.md"
+FINDINGS = HERE.parents[1] / "docs/findings"
 SUCCESS = "RESULT: the bug occurred, and the control held"
 PARTS_OF_TICKET = ["Summary", "Affected versions", "Component", "Guarantee", "Steps", "Expected",
                    "Observed", "Cause"]
 
 
 def pages_of_bugs() -> list[Path]:
-    """Returns the pages of the bugs in the table and below it. Fails if a row has no link."""
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    section = readme.split("\n## Bugs that it found\n")[1].split("\n## ")[0]
-    _header, _rule, first, *others = re.findall(r"^\|.*", section, re.MULTILINE)
-    in_table = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
-    text_below = section.rsplit("|\n", 1)[1].strip().split("\n\n")[0]  # Only its first paragraph.
-    below = re.findall(r"\]\((docs/findings/[\w-]+\.md)\)", text_below)
-    return [ROOT / link for link in [*in_table, *below, NOT_IN_README]]
+    """Returns the pages that the table links to, except for the catalogue. Fails if a row has no
+    link."""
+    readme = (FINDINGS / "README.md").read_text(encoding="utf-8")
+    _header, _rule, first, *others = re.findall(r"^\|.*", readme, re.MULTILINE)
+    links = [re.match(r"\| \[`[\w-]+`\]\((.+?)\)", row)[1] for row in (first, *others)]
+    return [FINDINGS / link for link in links if not link.startswith("../reference/")]
 
 
 def programs_of(page: Path) -> set[Path]:
@@ -50,15 +46,17 @@ class Reproductions(unittest.TestCase):
                 self.assertTrue(program.is_file(), program)
                 self.assertNotIn(program, seen)
                 seen.add(program)
+        self.assertEqual(seen, {each for each in FINDINGS.glob("reproductions/*.java")
+                                if "RESULT: " in each.read_text(encoding="utf-8")})
 
     def test_each_bug_has_a_complete_text_for_the_tracker(self):
-        for page in pages_of_bugs():
-            with self.subTest(page.name):
-                text = page.read_text(encoding="utf-8").partition("## Text for Kafka's tracker")[2]
-                self.assertEqual(re.findall(r"^([A-Z][a-z ]+): ", text, re.MULTILINE),
+        for program in (each for page in pages_of_bugs() for each in programs_of(page)):
+            with self.subTest(program.name):
+                header = program.read_text(encoding="utf-8").partition("\nimport ")[0]
+                text = header.partition("\n// Text for ")[2]
+                self.assertEqual(re.findall(r"^// ([A-Z][a-z ]+): ", text, re.MULTILINE),
                                  PARTS_OF_TICKET)
-                for program in programs_of(page):
-                    self.assertIn(program.name, text)
+                self.assertIn(program.name, text)
 
     def test_each_program_shows_its_bug_and_its_control_holds(self):
         for program in (each for page in pages_of_bugs() for each in programs_of(page)):

@@ -4,6 +4,31 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' AssignmentSentOnce.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: A late ConsumerGroupHeartbeat can leave a partition assigned but never read
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: group-coordinator
+//
+// Guarantee: The Javadoc of KafkaConsumer says that "each partition is assigned to exactly one
+// consumer in the group".
+//
+// Steps: Two consumers use group.protocol=consumer and default timeouts. The attached
+// AssignmentSentOnce.java runs these steps and a control.
+// 1. Member b joins, and waits for a partition that member a still has to revoke.
+// 2. Delay one heartbeat of b until its request has timed out and b has reconnected.
+// 3. Let a revoke the partition.
+// 4. Deliver the delayed heartbeat before the next heartbeat of b.
+//
+// Expected: A later response tells b its assignment, and b reads the partition.
+// Observed: The group is Stable with a=[0] and b=[1], but b does not read partition 1 during the 60
+// s that the program waits.
+//
+// Cause: GroupMetadataManager.consumerGroupHeartbeat returns the assignment only if the member
+// joins, if the request is a full request, or if this request has changed the assignment. The only
+// such response goes to the closed connection. The member epoch does not change, so the coordinator
+// accepts the later heartbeats of b.
 import java.io.*;
 import java.net.*;
 import java.nio.ByteBuffer;

@@ -4,6 +4,31 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' LostDecisionOfTransaction.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for a comment on KAFKA-21349:
+//
+// Summary: A transaction can be committed in one partition and aborted in another if its
+// coordinator moves twice
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: core
+//
+// Guarantee: The Javadoc of KafkaProducer says that a transactional producer sends messages "to
+// multiple partitions (and topics!) atomically".
+//
+// Steps: __transaction_state has three replicas, and a transaction has written to two partitions.
+// The attached LostDecisionOfTransaction.java runs these steps and a control.
+// 1. Block the fetches of broker 3, which is still in the ISR of __transaction_state.
+// 2. Commit, and stop the producer when PrepareCommit is on brokers 1 and 2.
+// 3. Move the coordinator from broker 1 to broker 2. Let its commit marker reach only one of the
+//    two partitions.
+// 4. Move the coordinator to broker 3, and start a producer with the same transactional.id.
+//
+// Expected: A consumer with read_committed receives both records or neither.
+// Observed: The consumer receives the record of only one partition.
+//
+// Cause: TransactionStateManager.loadTransactionMetadata reads with FetchIsolation.LOG_END, so
+// broker 2 sends markers for a decision above the high watermark. Broker 3 does not have that
+// decision, and aborts the transaction. We have not tested the fix in pull request 23943.
 import java.io.*;
 import java.net.*;
 import java.nio.ByteBuffer;

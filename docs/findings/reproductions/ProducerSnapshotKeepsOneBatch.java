@@ -4,6 +4,30 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' ProducerSnapshotKeepsOneBatch.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: An idempotent producer writes duplicates after a broker restart, because the producer
+// snapshot keeps only the last batch
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: core
+//
+// Guarantee: The documentation of enable.idempotence says that "the producer will ensure that
+// exactly one copy of each message is written in the stream".
+//
+// Steps: The partition has one replica, and the producer has default settings. The attached
+// ProducerSnapshotKeepsOneBatch.java runs these steps and a control.
+// 1. Send the records a, b and c in three batches, and drop the three responses.
+// 2. Restart the broker cleanly.
+// 3. Let the producer retry.
+//
+// Expected: The log contains a, b and c once.
+// Observed: All sends succeed, and the log contains a, b, c, a, b, c.
+//
+// Cause: ProducerStateManager.writeSnapshot stores only the last of the five batches that the
+// broker remembers for a producer. After the restart, the broker rejects the first retry with
+// OUT_OF_ORDER_SEQUENCE_NUMBER. TransactionManager.canRetry then requests a new epoch, and the
+// producer sends all three batches again. AutoMQ issue 437 reports this for a fork.
 import java.io.*;
 import java.net.*;
 import java.nio.ByteBuffer;

@@ -7,6 +7,33 @@
 // Before Kafka 4.3, the test's first move does not complete. With those releases, add the argument
 // "cancel". The test then cancels that move, which removes the new replica instead of the old one.
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: A replica that a reassignment removes stays in the ELR, and can be elected with an empty
+// log
+// Affected versions: 4.3.0 and 4.4.0, and with a cancelled reassignment also 4.1.0 and 4.2.0
+// Component: controller
+//
+// Guarantee: The upgrade notes for 4.0 say that eligible leader replicas (ELR) "are safe to be
+// elected as leader without data loss".
+//
+// Steps: The partition has the replicas [3, 1, 2] and min.insync.replicas=2. Unclean elections are
+// off, and every stop is clean. The attached RemovedReplicaStaysEligible.java runs these steps and
+// a control.
+// 1. Write two records with acks=all, and stop brokers 1 and 2.
+// 2. Reassign the partition to [4, 1, 2]. Broker 3 enters the ELR, and deletes its log.
+// 3. Stop broker 3, reassign the partition to [3, 1, 2], and stop broker 4.
+// 4. Start broker 3, and then the other brokers.
+//
+// Expected: Broker 3 is not elected with an empty log, and both records remain.
+// Observed: Broker 3 is elected from the ELR, and both records are lost on all replicas.
+//
+// Cause: PartitionChangeBuilder.maybePopulateTargetElr does not exclude brokers that are missing
+// from targetReplicas. On 4.2.0, step 2 waits for brokers 1 and 2 (KAFKA-15665). It completes since
+// KAFKA-19975 (pull request 21114), so these steps are a regression in 4.3.0. On 4.1.0 and 4.2.0,
+// cancelling the waiting reassignment leaves broker 4 in the ELR, and leads to the same loss. The
+// program shows that with the argument "cancel".
 import java.io.*;
 import java.net.ServerSocket;
 import java.nio.file.*;

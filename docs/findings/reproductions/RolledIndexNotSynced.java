@@ -7,6 +7,33 @@
 // Run it with Java 17 or later and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' RolledIndexNotSynced.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: The time index of a rolled segment is not synced if the log is flushed already, so a
+// power loss lets retention delete the segment
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: log
+//
+// Guarantee: Kafka's design says that "a committed message will not be lost, as long as there is at
+// least one in sync replica alive, at all times".
+//
+// Steps: The topic has flush.messages=1. The attached RolledIndexNotSynced.java runs these steps
+// and a control. It emulates the power loss.
+// 1. Write some records, and wait until recovery-point-offset-checkpoint has the log end offset.
+// 2. Write a record that rolls the segment.
+// 3. Cut the power before the operating system has written the old segment's time index.
+// 4. Start the broker, and wait for the first check of the retention.
+//
+// Expected: The records stay for retention.ms, which is seven days.
+// Observed: The broker deletes the old segment, and logs largestRecordTimestamp=0. If it becomes
+// the leader, the other replicas follow its log start offset.
+//
+// Cause: UnifiedLog.roll appends to the time index, trims it, and schedules
+// flushUptoOffsetExclusive. That call does nothing, because the recovery point equals the base
+// offset of the new segment. The segment is not recovered either, so its last index entry is the
+// preallocated zeros. The fix of KAFKA-20979 covers only a clean shutdown. KAFKA-10207 and
+// KAFKA-19200 describe the same state of the index.
 import java.io.*;
 import java.net.ServerSocket;
 import java.nio.file.*;

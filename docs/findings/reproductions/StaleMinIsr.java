@@ -4,6 +4,32 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' StaleMinIsr.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: Raising min.insync.replicas while the leader's metadata is stale can lose an
+// acknowledged record
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: controller
+//
+// Guarantee: The upgrade notes for 4.0 say that eligible leader replicas (ELR) "are safe to be
+// elected as leader without data loss".
+//
+// Steps: The partition has the replicas [1, 2] and min.insync.replicas=1. Unclean elections are
+// off. The attached StaleMinIsr.java runs these steps and a control.
+// 1. Hold the metadata fetches of broker 1, the leader, but not its other requests.
+// 2. Raise min.insync.replicas to 2.
+// 3. Hold the fetches of broker 2, and write a record with acks=all. Broker 2 moves from the ISR to
+//    the ELR, and broker 1 acknowledges the record.
+// 4. Stop broker 1 cleanly, release the fetches, and start broker 1 again.
+//
+// Expected: The acknowledged record remains in the log.
+// Observed: Broker 2 is elected from the ELR without the record, and the record is lost.
+//
+// Cause: PartitionChangeBuilder.maybePopulateTargetElr fills the ELR according to the controller's
+// minimum, while Partition.maybeIncrementLeaderHW commits records according to the leader's older
+// minimum. The controller clears the ELR when the minimum changes, but broker 2 enters it later.
+// KAFKA-16540 is related.
 import java.io.*;
 import java.net.*;
 import java.nio.ByteBuffer;

@@ -6,6 +6,30 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' StaticLeaderMissesPartitions.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: Partitions that are added while a static group leader restarts are not assigned
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: consumer
+//
+// Guarantee: The Javadoc of KafkaConsumer says that "each partition is assigned to exactly one
+// consumer in the group".
+//
+// Steps: Two consumers use the classic protocol and group.instance.id, and their topic has one
+// partition. The attached StaticLeaderMissesPartitions.java runs these steps and a control.
+// 1. Close member a, the leader of the group.
+// 2. Add a partition to the topic.
+// 3. Restart a within session.timeout.ms.
+//
+// Expected: A rebalance assigns the new partition, as it does if the partition is added after the
+// restart.
+// Observed: The group is Stable with a=[0] and b=[]. Nobody reads partition 1 during the 60 s that
+// the program waits, although metadata.max.age.ms is 5 s.
+//
+// Cause: If skipAssignment is set (KIP-814), ConsumerCoordinator.onLeaderElected sets
+// assignmentSnapshot to the current metadata, which already contains the new partition.
+// ConsumerCoordinator.rejoinNeededOrPending therefore finds no change.
 import java.io.*;
 import java.net.*;
 import java.nio.file.Files;

@@ -4,6 +4,31 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' StaticMemberSkipsSecondRound.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: A restart of a static member during a cooperative rebalance leaves a partition
+// unassigned
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: group-coordinator, consumer
+//
+// Guarantee: The Javadoc of KafkaConsumer says that "each partition is assigned to exactly one
+// consumer in the group".
+//
+// Steps: The consumers use the classic protocol, group.instance.id and CooperativeStickyAssignor.
+// The attached StaticMemberSkipsSecondRound.java runs these steps and a control.
+// 1. Member a owns both partitions of a topic, and member b joins.
+// 2. Close a after it has revoked a partition, but before it joins again.
+// 3. Restart a within session.timeout.ms.
+//
+// Expected: A second round of the rebalance assigns the revoked partition to b.
+// Observed: The group is Stable with a=[0] and b=[]. Nobody reads partition 1 during the 60 s that
+// the program waits.
+//
+// Cause: ConsumerCoordinator.onJoinComplete requests the second round only in the memory of the
+// consumer that has revoked a partition.
+// GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin lets that consumer's successor
+// into the Stable group without a rebalance.
 import java.io.*;
 import java.net.*;
 import java.nio.file.Files;

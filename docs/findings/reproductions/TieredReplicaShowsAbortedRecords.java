@@ -5,6 +5,32 @@
 // Run it with Java 17 and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' TieredReplicaShowsAbortedRecords.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: A replica that is built from tiered storage returns aborted records to read_committed
+// consumers
+// Affected versions: 4.2.0, 4.3.0 and 4.4.0 (we did not test other releases)
+// Component: Tiered-Storage
+//
+// Guarantee: The documentation of isolation.level says that with read_committed, "consumer.poll()
+// will only return transactional messages which have been committed".
+//
+// Steps: The partition has the replicas [1, 2, 3] and remote.storage.enable=true. No fault is
+// needed. The attached TieredReplicaShowsAbortedRecords.java runs these steps and a control.
+// 1. Write a transaction that spans three segments, and abort it.
+// 2. Wait until the first two segments are only in the remote store.
+// 3. Reassign the partition to [4, 2, 3], which makes broker 4 the leader.
+// 4. Read from offset 0 with isolation.level=read_committed.
+//
+// Expected: The consumer receives no aborted record, as before the reassignment.
+// Observed: The consumer receives the aborted records of both remote segments.
+//
+// Cause: The truncation in TierStateMachine.buildRemoteLogAuxState writes an empty producer
+// snapshot. buildProducerSnapshotFile downloads the correct snapshot to the same file name, and
+// ProducerStateManager.truncateFullyAndReloadSnapshots then deletes that file. The new replica
+// therefore indexes the aborted transaction only from its first local record. The deletion was
+// noticed in 2023 in pull request 14652 for KAFKA-14467, which was not merged.
 import java.io.*;
 import java.net.ServerSocket;
 import java.nio.file.*;

@@ -7,6 +7,30 @@
 // Run it with Java 17 or later and the jars of Kafka 4.4.0:
 //     java -cp 'libs/*' TruncationNotSynced.java
 // The exit code is 0 only if the bug occurs and the control holds.
+//
+// Text for Kafka's tracker:
+//
+// Summary: A truncation is not synced before the next leader epoch is, so a replica can diverge
+// unnoticed after a power loss
+// Affected versions: 4.4.0 (we did not test other releases)
+// Component: log, replication
+//
+// Guarantee: Kafka's design says that "a committed message will not be lost, as long as there is at
+// least one in sync replica alive, at all times".
+//
+// Steps: The attached TruncationNotSynced.java runs these steps and a control. It emulates a power
+// loss that POSIX permits. We did not test a real file system.
+// 1. Stop the leader cleanly while it has an uncommitted record at offset 1. Another broker leads.
+// 2. Start the former leader, which truncates that record. Write a record with acks=all.
+// 3. Cut its power, so that the segment is as after step 1, but leader-epoch-checkpoint is not.
+// 4. Start it, wait until it is in the ISR, make it the leader, and read offset 1.
+//
+// Expected: The consumer receives the acknowledged record.
+// Observed: The consumer receives the uncommitted record, and the replicas differ permanently.
+//
+// Cause: FileRecords.truncateTo does not sync, but LeaderEpochFileCache.assign does. Recovery keeps
+// an epoch that starts below the log end, although the record at that offset has an older epoch.
+// The leader therefore finds no divergence.
 import java.io.*;
 import java.net.ServerSocket;
 import java.nio.file.*;

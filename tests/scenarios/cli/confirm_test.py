@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`assize confirm` and the page of tests/peers/fidelity.py, with a stand-in for Kafka.
+"""`assize confirm` and the report of tests/peers/fidelity.py, with a stand-in for Kafka.
 
     confirm_test.py PROGRAM
 
@@ -20,7 +20,8 @@ import unittest
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
-sys.path.append(str(TESTS / "scenarios/kafka"))
+sys.path += [str(TESTS / "scenarios/kafka"), str(TESTS / "peers")]
+import confirmed_runs
 import stand_in
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
@@ -248,41 +249,49 @@ class Confirm(WithStandIn):
 
 
 class Fidelity(WithStandIn):
-    def fidelity(self, *arguments, explanations="", code=0):
-        (self.folder / "why.toml").write_text(explanations, "utf-8")
+    def fidelity(self, *arguments: str, explanations: str = "") -> str:
+        (self.folder / "why").write_text(explanations, "utf-8")
         return self.call(sys.executable, "-B", TESTS / "peers/fidelity.py", *arguments, "--on",
-                         self.on, "--program", PROGRAM, "--out=results", "--page=page",
-                         "--explanations=why.toml", "--real-time", code=code)
+                         self.on, "--program", PROGRAM, "--out=results", "--explanations=why",
+                         "--confirmed=confirmed.toml", "--real-time", code=0).stdout
 
-    def page(self) -> str:
-        return " ".join((self.folder / "page").read_text("utf-8").split())
+    def test_a_rejection_is_listed_with_its_reason_and_not_measured_again(self):
+        first, second = (self.fidelity("scenarios", "ignored_sync") for _ in range(2))
+        self.assertIn("exit code 65", first)
+        self.assertNotIn("exit code 65", second)
+        for report in first, second:
+            self.assertRegex(report, "ignored_sync was rejected: in real time, the nodes .* of "
+                                     "this machine")
 
-    def test_a_refusal_is_listed_by_its_reason_and_not_measured_again(self):
-        self.assertIn("exit code 65", self.fidelity("scenarios", "ignored_sync").stdout)
-        self.assertRegex(self.page(), r"rejected 1 because.*### Rejected - In real time, the "
-                                      r"nodes .* of this machine \(1\): `ignored_sync`")
-        self.assertNotIn("ignored_sync", self.fidelity("scenarios", "ignored_sync").stdout)
-
-    def test_a_finding_has_a_page_only_while_its_control_holds(self):
+    def test_a_confirmed_run_is_stored_only_while_its_control_holds(self):
         name = "producer-snapshot-keeps-one-batch"  # A plan for the stand-in takes its place.
         results = self.folder / "results/findings" / name
         found = json.loads(self.confirm(self.plan(DUPLICATE), "--json", "--out", results / "kafka",
                                         code=SHOWN).stdout)
-        own = self.folder / "confirmed" / f"{name}.md"
-        (results / "kafka.json").write_text(json.dumps({"output": found}), "utf-8")
-        self.fidelity("page", explanations=f'causes.{name} = "The log says so."')
-        self.assertIn(f"](confirmed/{name}.md) | both |", self.page())
-        text = " ".join(own.read_text("utf-8").split())
-        for part in (f"assize confirm {name} ", "in attempt 1", "the clients were models",
-                     "The log says so.", "was written twice"):
-            self.assertIn(part, text)
-        self.assertNotIn(str(self.folder), text)
+        file, others = self.folder / "confirmed.toml", confirmed_runs.read()
+        del others[name]
+        confirmed_runs.write(others, file)
+
+        def report_of(output: dict | None) -> str:
+            result = {"status": 2, "output": output, "errors": []}
+            (results / "kafka.json").write_text(json.dumps(result), "utf-8")
+            return self.fidelity("findings", name)
+
+        self.assertIn(f"{name}: shown in 1 of 1 attempts; the control run held", report_of(found))
+        self.assertEqual(confirmed_runs.read(file)[name].command(name),
+                         f"assize confirm {name} --on kafka:4.4.0 --clients model --runs 1 "
+                         "--real-time")
+
+        with_java = {"versions": found["versions"] | {"clients": "3.9.2"}, "clock": "virtual",
+                     "replayable": True, "seed": 2}
+        report_of(found | with_java)
+        self.assertIn(f"{name} has no verdict: exit code 2", report_of(None))
+        self.assertEqual(confirmed_runs.read(file)[name].command(name),
+                         f"assize confirm {name} --on kafka:4.4.0 --clients java:3.9.2 --seed 2")
 
         found["control"]["outcome"] = "shown"
-        (results / "kafka.json").write_text(json.dumps({"output": found}), "utf-8")
-        self.fidelity("page")
-        self.assertIn("**also shows the anomaly** | **unexplained**", self.page())
-        self.assertFalse(own.exists())
+        self.assertIn("NOT CONFIRMED: the control run shows it too", report_of(found))
+        self.assertEqual(confirmed_runs.read(file), others)
 
     def test_a_difference_is_unexplained_until_it_has_a_sentence(self):
         # The library has no scenario that the stand-in can run, so this one takes a place there.
@@ -293,15 +302,12 @@ class Fidelity(WithStandIn):
             answer = self.call(PROGRAM, "run", self.plan(CRASH), "--json", *options, code=code)
             result = {"status": code, "output": json.loads(answer.stdout), "errors": [], "cpu_s": 1}
             (results / f"{name}.json").write_text(json.dumps(result), "utf-8")
-        self.fidelity("page")
-        self.assertIn("**0 of 1 (0 %)** violate the same", self.page())
-        self.assertRegex(self.page(), r"`leader_crash` \|([^|]*\|){3} none \| [^|]*durability."
-                                      r"acked-survives[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
-        self.fidelity("page", explanations='scenarios.leader_crash = "It has no disk."')
-        self.assertIn("We have no explanation for 0 of", self.page())
-        self.assertIn("**no**: It has no disk.", self.page())
-        self.assertIn("why.toml: not among the scenarios: crash",
-                      self.fidelity("page", explanations='scenarios.crash = "x"', code=1).stderr)
+        report = self.fidelity("report", explanations="\n- `controller_crash`: It is another one.")
+        self.assertIn("scenarios: 0 of 1 violate the same", report)
+        self.assertRegex(report, r"leader_crash differs \(UNEXPLAINED\): the model violates none; "
+                                 r"Kafka violates .*durability.acked-survives")
+        self.assertIn("leader_crash differs (explained)",
+                      self.fidelity("report", explanations="\n- `leader_crash`: It has no disk."))
 
 
 if __name__ == "__main__":

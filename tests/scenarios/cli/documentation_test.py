@@ -16,8 +16,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(ROOT / "tests/peers"), str(ROOT / "docs/tools")]
+import confirmed_runs
 import gallery
-from confirmed_pages import mechanism
 from reference import MARK, Reference, keys_of, section_of
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
@@ -61,36 +61,49 @@ class Documentation(GeneratedTest):
                 self.assertIn(name, keys, path)
                 keys = keys_of(keys[name])
 
-    def test_the_pages_for_users_are_few_and_short(self):
-        pages = [*DOCS.glob("*.md"), *DOCS.glob("guides/*.md"), *DOCS.glob("reference/*.md")]
-        written = [text for text in map(text_of, pages) if MARK not in text]
-        self.assertLessEqual(len(written), 22, "extend a guide instead of adding a page")
-        self.assertLessEqual(sum(len(text.split()) for text in written), 55_000)
+    def test_the_manual_is_short(self):
+        def words_in(*pages: Path) -> int:
+            return sum(len(text_of(page).split()) for page in pages)
 
-    def test_the_pages_of_real_runs_describe_their_caveats_as_the_catalogue_does(self):
-        description = re.compile(r"(?<=\n```\n\n).*?(?=\n## Result\n)", re.DOTALL)
-        for name, caveat in self.caveats.items():
-            file = DOCS / f"findings/confirmed/{name}.md"
-            if file.exists():
-                before, after = description.split(text_of(file), 1)
-                self.check_file(file, before + "\n".join(mechanism(caveat)) + after)
+        guides = sorted(DOCS.glob("guides/*.md"))
+        tracked = subprocess.run(["git", "ls-files", "-z", "*.md"], cwd=ROOT, check=True,
+                                 capture_output=True, text=True).stdout.split("\0")[:-1]
+        self.assertIn("docs/README.md", tracked)
+        for what, size, limit in (
+                *((f"words in {guide.name}", words_in(guide), 2_000) for guide in guides),
+                ("words in all guides", words_in(*guides), 26_000),
+                ("words in the README", words_in(ROOT / "README.md"), 900),
+                ("lines in the changelog", len(text_of(ROOT / "CHANGELOG.md").splitlines()), 40),
+                ("words in all pages", words_in(*(ROOT / name for name in tracked)), 125_000)):
+            with self.subTest(what):
+                self.assertLessEqual(size, limit)
+
+    def test_each_confirmed_run_belongs_to_a_caveat(self):
+        self.assertLessEqual(confirmed_runs.read().keys(), self.caveats.keys())
 
     def test_each_bug_of_kafka_was_shown_with_real_nodes_and_the_java_clients(self):
+        runs = confirmed_runs.read()
+        page = " ".join(text_of(ROOT / "docs/reference/caveats.md").split())
         for name, caveat in self.caveats.items():
             if section_of(caveat) != "kafka-bug" or caveat.get("needs_real_nodes"):
                 continue
             with self.subTest(name):
                 self.assertEqual(caveat["evidence"], "reproduced")
-                page = text_of(DOCS / f"findings/confirmed/{name}.md")
-                self.assertIn("--clients java:", page)
-                self.assertRegex(page, r"shows\sthe\sanomaly\swith\sseed\s\d")
+                self.assertTrue(name in runs, f"run tests/peers/fidelity.py findings {name}")
+                run = runs[name]
+                self.assertRegex(run.command(name),
+                                 r"--on kafka:[\d.]+ --clients java:[\d.]+ --seed \d+$")
+                self.assertIn(run.control, ("held", "idle", "none"))
+                self.assertTrue(f"{run.result()}. `{run.command(name)}`" in page)
 
     def test_the_readme_names_only_reproduced_bugs_that_the_findings_describe(self):
         readme, findings = text_of(ROOT / "README.md"), text_of(ROOT / "docs/findings/README.md")
         named = {name for name in self.caveats if f"`{name}`" in readme}
-        self.assertEqual(named, set(re.findall(r"^\| \[`(.*?)`", findings, re.MULTILINE)))
-        self.assertEqual({self.caveats[name]["evidence"] for name in named}, {"reproduced"})
-        for name in re.findall(r"caveats\.md#([\w-]+)", findings):
+        listed = self.caveats.keys() & re.findall(r"^\| \[`(.*?)`", findings, re.MULTILINE)
+        self.assertTrue(named)
+        self.assertLessEqual(named, listed)
+        for name in listed:
+            self.assertEqual(self.caveats[name]["evidence"], "reproduced", name)
             self.assertEqual(self.caveats[name]["kind"], "kafka-bug", name)
 
 

@@ -328,9 +328,12 @@ class Tutorial(Hunts):
             done = subprocess.run(command, shell=True, cwd=self.folder, capture_output=True,
                                   env={"PATH": f"{self.folder}:{os.environ['PATH']}"}, check=False)
             codes.append((command.split()[command.startswith("assize")], done.returncode))
-        self.assertEqual(codes, [("init", 0), ("run", 0), ("sed", 0), ("sed", 0), ("hunt", 1),
-                                 ("run", 1), ("shrink", 0), ("run", 1), ("sed", 0), ("run", 0),
-                                 ("hunt", 0)])
+        self.assertEqual(codes, [("init", 0), ("run", 0), ("sed", 0), ("sed", 0), ("run", 1),
+                                 ("shrink", 0), ("run", 1), ("echo", 0), ("echo", 0), ("hunt", 1),
+                                 ("sed", 0), ("run", 0), ("hunt", 0)])
+        scenario = (self.folder / "scenario.toml").read_text(encoding="utf-8")
+        self.assertIn(re.search(r"(?s)```toml(.*?)```", page)[1], scenario)
+        self.assertEqual(self.result()["corpus"], {"fixed": 1})
 
 
 if __name__ == "__main__":

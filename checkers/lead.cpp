@@ -1,4 +1,4 @@
-// The table that orders the results of a run. Source: docs/guides/results.md#the-result-line.
+// The table that orders the results of a run. Source: docs/reference/verdict.md#labels.
 
 #include <algorithm>
 #include <utility>

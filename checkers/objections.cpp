@@ -1,5 +1,5 @@
 // The rule that decides whether a run fails, is undecided or passes. Every command, fixture and
-// result file uses it. Source: docs/guides/results.md#when-a-run-passes.
+// result file uses it. Source: docs/reference/verdict.md#when-assize-fails.
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 // The guarantee client.protocol, and the party that is responsible for a violation. See
-// docs/guides/applications.md#who-is-responsible.
+// docs/reference/sessions.md#who-is-responsible.
 
 #include <cstdint>
 #include <optional>

@@ -13,7 +13,7 @@
 namespace assize::checkers {
 
 /// The fate of one acknowledged record for one reader. Each class except kUnchecked requires the
-/// evidence that docs/guides/results.md#the-account-of-records gives.
+/// evidence that docs/reference/verdict.md#the-account-of-records gives.
 enum class RecordClass : std::uint8_t {
     kProcessed,
     kBeforeStart,

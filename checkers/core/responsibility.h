@@ -11,7 +11,7 @@ enum class Party : std::uint8_t { kUnknown, kCluster, kLibrary, kApplication };
 ENUM_NAMES(Party);
 
 /// The party that is responsible for a violation in a session with real clients. A party is named
-/// only if the evidence rules out the others. See docs/guides/applications.md#who-is-responsible.
+/// only if the evidence rules out the others. See docs/reference/sessions.md#who-is-responsible.
 struct Responsibility {
     Party party = Party::kUnknown;
     /// A clause that can follow "because". If the party is unknown, the clause says why.

@@ -9,7 +9,7 @@
 namespace assize::checkers {
 
 /// A measurement for which a scenario can set a limit. See
-/// docs/guides/results.md#limits-on-service.
+/// docs/reference/verdict.md#limits-on-service.
 enum class Measure : std::uint8_t {
     kFailedSends,
     kWriteOutage,

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: see docs/guides/applications.md#testing-your-alerts. They use only the names of kafka_exporter and
+# Alert rules for Prometheus: see docs/reference/sessions.md#testing-your-alerts. They use only the names of kafka_exporter and
 # of the JMX exporter, so they also work on a real cluster. There, add `for: 1m` or more: these
 # rules fire at the first sample, because a scenario lasts seconds.
 groups:

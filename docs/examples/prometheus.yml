@@ -1,4 +1,4 @@
-# Scrapes `assize serve --http 9404`: see docs/guides/applications.md#testing-your-alerts.
+# Scrapes `assize serve --http 9404`: see docs/reference/sessions.md#testing-your-alerts.
 global:
   scrape_interval: 1s
 rule_files: [alerts.yml]

@@ -36,9 +36,11 @@ nav:
       - Hunting: guides/hunt.md
       - Continuous integration: guides/ci.md
       - Testing an application: guides/applications.md
+      - pytest, JUnit and Go: guides/fixtures.md
       - Testing a service: guides/services.md
       - Testing connectors: guides/connectors.md
       - Running real Kafka: guides/real-kafka.md
+      - Rehearsing an upgrade: guides/upgrades.md
       - Security: guides/security.md
       - ZooKeeper: guides/zookeeper.md
       - The C++ library: guides/cpp.md
@@ -47,6 +49,10 @@ nav:
       - All scenario keys: reference/scenario-keys.md
       - Fault actions: reference/fault-actions.md
       - Commands: reference/commands.md
+      - Verdicts and exit codes: reference/verdict.md
+      - The audit: reference/audit.md
+      - Sessions: reference/sessions.md
+      - Real Kafka: reference/real-kafka.md
       - Guarantees: reference/guarantees.md
       - Caveats: reference/caveats.md
       - Files: reference/files.md
@@ -71,11 +77,9 @@ nav:
           - findings/static-member-skips-second-round.md
           - findings/tiered-replica-shows-aborted-records.md
           - findings/truncation-not-synced.md
-      - findings/hunts.md
       - findings/fidelity.md
       - findings/museum.md
       - findings/client-libraries.md
-      - findings/client-hunts.md
       - findings/measurements.md
   - Internals:
       - internals/README.md
@@ -89,4 +93,4 @@ nav:
       - internals/real-kafka.md
       - internals/benchmarks.md
       - internals/releases.md
-      - internals/adr/README.md
+      - internals/decisions.md

@@ -19,7 +19,7 @@ RecordClass class_by_copies(
 
 /// Finds the classes of the acknowledged records that one reader has not processed. A record is
 /// unchecked unless the run has evidence for another class, so no exception in a checker can make a
-/// record disappear from the account. Source: docs/guides/results.md#the-account-of-records.
+/// record disappear from the account. Source: docs/reference/verdict.md#the-account-of-records.
 class UnprocessedRecords {
 public:
     /// Requires: The run must have ended, and the arguments must outlive this object.

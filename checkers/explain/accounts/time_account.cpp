@@ -93,6 +93,25 @@ sim::Instant start_of_send(const state::Send& send, const OutageEvidence& eviden
                                          evidence.times.buffered_ms(send.invoked));
 }
 
+/// Returns the time until which a producer waited for the end of a transaction. A real producer
+/// has no event for a result that it never gets, and its process outlives the program. It waits no
+/// more once a program has ended, or once it ends a later transaction.
+sim::Instant end_of_ending(const OutageEvidence& evidence, const std::string& producer,
+                           std::uint32_t number) {
+    const auto& all = evidence.run.ledger().transactions().all();
+    const state::Transaction& own = all[number];
+    const sim::Instant end = end_of_wait(evidence, producer, own.end_began, own.ended);
+    const ProducerSetup* setup = evidence.run.setup().producer(producer);
+    if (own.ended != state::kNoEvent || !setup || !setup->is_real) return end;
+    const auto next = std::find_if(all.begin() + number + 1, all.end(), [&](const auto& each) {
+        return each.producer == own.producer && each.end_began != state::kNoEvent &&
+               each.end_began > own.end_began;
+    });
+    const RunTimes& times = evidence.times;
+    return std::min({end, times.death_of_any_program(times.of(own.end_began)),
+                     next == all.end() ? end : times.of(next->end_began)});
+}
+
 void add_send(ClientWaits& waits, const state::Send& send, const state::Send& before,
               const std::string& producer, const OutageEvidence& evidence,
               sim::Instant latest_end) {
@@ -112,8 +131,8 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
     if (before.transaction == send.transaction) return;
     const auto& transaction = evidence.run.ledger().transactions().all()[send.transaction];
     if (transaction.end_began == state::kNoEvent) return;
-    waits.add_wait({times.of(transaction.end_began),
-                    end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
+    waits.add_wait(
+        {times.of(transaction.end_began), end_of_ending(evidence, producer, send.transaction)});
     if (transaction.is_reported(state::Transaction::End::kCommit))
         waits.last_commit = std::max(waits.last_commit, times.of(transaction.ended));
 }

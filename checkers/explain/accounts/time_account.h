@@ -10,7 +10,7 @@
 namespace assize::checkers {
 
 /// The periods in which clients made no progress. The limits, the check of stalls and the first
-/// line of a report all read this list. Source: docs/guides/results.md#the-account-of-time.
+/// line of a report all read this list. Source: docs/reference/verdict.md#the-account-of-time.
 ///
 /// The periods come from the ledger alone, and the state of the cluster gives only their reasons.
 /// Apart from sorting, the running time is linear in the number of records.

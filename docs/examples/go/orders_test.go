@@ -1,4 +1,4 @@
-// A test that crashes a leader, and fails if the cluster violates a guarantee: docs/guides/applications.md#using-assize-in-your-tests.
+// A test that crashes a leader, and fails if the cluster violates a guarantee: docs/guides/fixtures.md.
 package orders
 
 import (

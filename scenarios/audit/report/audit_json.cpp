@@ -9,7 +9,7 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Converts an audit result to JSON. The JSON members are documented in docs/guides/audit.md.
+/// Converts an audit result to JSON. The JSON members are documented in docs/reference/audit.md.
 struct AuditJson {
     using Json = nlohmann::ordered_json;
 

@@ -1,4 +1,4 @@
-// The members of audit.json that docs/guides/operations.md describes.
+// The members of audit.json that docs/reference/audit.md describes.
 
 #include <nlohmann/json.hpp>
 

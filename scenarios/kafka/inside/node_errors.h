@@ -13,7 +13,7 @@
 namespace assize::scenarios::real {
 
 /// Finds the uncaught exceptions and the fatal exits of real nodes that no fault explains.
-/// Source: docs/guides/real-kafka.md#errors-of-a-node.
+/// Source: docs/reference/real-kafka.md#errors-of-a-node.
 class NodeErrors {
 public:
     /// The faults that have happened so far, as far as they can explain an error.

@@ -71,7 +71,7 @@ std::string report_on_remote_store(const std::filesystem::path& folder,
     if (count("read") == 0)
         unknowns.emplace_back(
             "no record was read from the remote store (see "
-            "docs/guides/real-kafka.md#tiered-storage)");
+            "docs/guides/upgrades.md#tiered-storage)");
     return fmt::format(
         "the remote store received {} segments, served {} reads and deleted {} segments. Its "
         "faults affected {} calls",

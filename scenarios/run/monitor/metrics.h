@@ -66,11 +66,11 @@ bool serves_scrapes(const NodeStatus& node);
 
 inline constexpr std::string_view kMetricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 
-/// Returns all metrics that docs/guides/applications.md#testing-your-alerts lists, always in the
+/// Returns all metrics that docs/reference/sessions.md#testing-your-alerts lists, always in the
 /// same order. Label values are valid UTF-8. Any thread may call this function and
 /// to_prometheus_text(). Source: danielqsj's kafka_exporter, and Kafka's MBeans as named by the JMX
 /// exporter's example configuration kafka-2_0_0.yml. Departs: See
-/// docs/guides/applications.md#differences-from-real-monitoring.
+/// docs/reference/sessions.md#differences-from-real-monitoring.
 std::vector<prometheus::MetricFamily> metric_families(const Scrape& scrape);
 /// Returns the body of GET /metrics.
 std::string to_prometheus_text(const Scrape& scrape);

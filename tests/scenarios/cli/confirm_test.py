@@ -84,7 +84,7 @@ class Confirm(WithStandIn):
         self.assertIn("delivery.at-most-once", [each["property"] for each in found["anomaly"]])
         self.assertEqual(found["control"]["outcome"], "held")
         self.assertIn('fate = "drop"', found["control"]["without"])
-        self.assertRegex(answer.stderr, r"attempt-1: Anomaly shown: record .* was written twice")
+        self.assertRegex(answer.stderr, r"attempt-1: Failure shown: record .* was written twice")
         self.assertFalse(found["promised"])
         self.assertEqual(shlex.split(found["reproduce"]),
                          ["assize", "confirm", "out/latest", "--seed", "7", "--on", self.on,
@@ -102,7 +102,7 @@ class Confirm(WithStandIn):
                          "they run only in virtual time", "not a Kafka bug", "exactly one copy",
                          "omits step 1", *filter(None, found["versions"].values())):
                 self.assertIn(part, text)
-        self.assertRegex(story, r"\A# CONFIRMED: Kafka 4.4.0 showed the anomaly in attempt 1\n")
+        self.assertRegex(story, r"\A# CONFIRMED: Kafka 4.4.0 showed the failure in attempt 1\n")
         self.assertIsNone(found["versions"]["clients"])
         self.assertRegex(story, r"\| 1 \| \d\d:\d\d:\d\d,\d{3} \| The network will drop ")
         self.assertIn("| yes | step 1 |", story)
@@ -138,7 +138,7 @@ class Confirm(WithStandIn):
 
     def test_an_attempt_with_another_anomaly_is_a_miss(self):
         answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)
-        self.assertRegex(answer.stdout, r"attempt-1 +1 +Anomaly not shown: other violations: ")
+        self.assertRegex(answer.stdout, r"attempt-1 +1 +Failure not shown: other violations: ")
         self.assertRegex(" ".join(answer.stdout.split()),
                          r"(leaders of orders-0|errors of \S+): |those of the model")
         self.assertRegex(answer.stdout, r"^NOT CONFIRMED: Kafka 4.4.0 did not .* in 1 attempt\n")
@@ -160,9 +160,9 @@ class Confirm(WithStandIn):
 
     def test_a_control_run_with_the_anomaly_is_a_warning(self):
         answer = self.confirm(self.plan(CRASH + WIPE), code=SHOWN)
-        self.assertIn("The control run shows the anomaly too.", " ".join(answer.stdout.split()))
+        self.assertIn("The control run shows the failure too.", " ".join(answer.stdout.split()))
         self.assertRegex(self.written("README.md").read_text("utf-8"),
-                         r"\*\*A control run .* shows the anomaly too")
+                         r"\*\*A control run .* shows the failure too")
 
     def test_a_node_that_does_not_start_decides_nothing_and_no_earlier_attempt_stays(self):
         self.environment["STAND_IN_FAILURE"] = "the last words of the node"

@@ -20,6 +20,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[3]
 README = ROOT / "README.md"
 PICTURES = {"acks_one_loses.svg": "out/acks_one_loses-1/timeline.svg",
+            "orders.svg": "out/orders-1/timeline.svg",
             "fault-map.svg": "out/hunt/fault-map.svg"}
 REWRITES = bool(os.environ.get("ASSIZE_REWRITE"))
 SHOWN = re.compile(r"^\$ (.*)\n((?:(?!\$ |```).*\n)*)", re.MULTILINE)  # A command and its output.
@@ -89,6 +90,10 @@ class ReadmeRun(unittest.TestCase):
         self.assertEqual(commands_of(README)[:2],
                          [["./assize", "run", "leader_crash"], ["./assize", "test"]])
 
+    def test_the_scenario_of_the_readme_is_the_file_that_it_runs(self):
+        example = (ROOT / "docs/examples/orders.toml").read_text(encoding="utf-8")
+        self.assertIn(("toml", example), FENCED.findall(README.read_text(encoding="utf-8")))
+
     def test_ci_runs_the_commands_of_the_readme_that_show_no_output(self):
         shown = [shlex.split(command) for command, _ in SHOWN.findall(README.read_text("utf-8"))]
         first, *others = [command for command in commands_of(README) if command not in shown]
@@ -97,6 +102,9 @@ class ReadmeRun(unittest.TestCase):
 
     def test_the_readme_shows_real_output(self):
         self.check_outputs(README)
+        # The README's fix has replaced the first picture, and a guide shows the second one.
+        for scenario in "docs/examples/orders.toml", "acks_one_loses":
+            subprocess.run([PROGRAM, "run", scenario, "--quiet"], cwd=self.folder.name, check=False)
         for name, drawn in PICTURES.items():
             picture = ROOT / "docs/pictures" / name
             text = (Path(self.folder.name) / drawn).read_text(encoding="utf-8")

@@ -4,9 +4,10 @@
     examples_test.py PROGRAM
 """
 
+import json
 import unittest
 
-from serving import DEBIAN_PYTHON, EXAMPLES, ServeTest, own_count, property_of
+from serving import DEBIAN_PYTHON, EXAMPLES, ServeTest, assize, own_count, property_of
 
 CRASH = 'crash = "app"\nfor = "200ms"\n'
 # The broker never sees these requests, and the client waits for its timeouts. librdkafka looks for
@@ -58,6 +59,20 @@ class Examples(ServeTest):
     def test_offsets_outside_the_transaction_repeat_invoices(self):
         self.check("offsets_outside_transaction", CRASH + 'when = { response = "EndTxn", nth = 3 }',
                    "repeated")
+
+    def test_a_commit_whose_response_a_crash_prevents_is_no_outage(self):
+        folder = EXAMPLES / "offsets_outside_transaction"
+        scenario = self.folder / "crash.toml"
+        for nth in 1, 10:  # The last commit has no successor.
+            scenario.write_text((folder / "scenario.toml").read_text() + "[[fault]]\n" + CRASH
+                                + f'when = {{ response = "EndTxn", nth = {nth} }}')
+            verdict = json.loads(assize("serve", scenario, "--json", "--out", self.folder / "out",
+                                        "--virtual-time", "--", DEBIAN_PYTHON,
+                                        folder / "correct.py").stdout)
+            self.assertEqual(verdict["stats"]["faults"], 1)
+            start, end = (verdict["account"].get("longest_write_outage") or {}).get(
+                "span_ms", (0, 0))
+            self.assertLess(end - start, 5000)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 // Important code of Kafka that the other features seldom or never reach. We found it with
-// `assize hunt --coverage` (docs/findings/hunts.md#coverage).
+// `assize hunt --coverage`.
 
 #include <fmt/format.h>
 

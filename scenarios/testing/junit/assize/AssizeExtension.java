@@ -15,7 +15,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Gives each test an empty, simulated Kafka cluster. The test fails whenever a session would:
- * docs/guides/applications.md#using-assize-in-your-tests. The tests of a static field share a
+ * docs/guides/fixtures.md. The tests of a static field share a
  * server, and so run one at a time.
  *
  * <p>If a static field is used outside a test, as Spring does when it creates its context, the

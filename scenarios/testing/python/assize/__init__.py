@@ -1,4 +1,4 @@
-"""Starts and steers a simulated Kafka cluster: docs/guides/applications.md."""
+"""Starts and steers a simulated Kafka cluster: docs/guides/fixtures.md."""
 
 from .cluster import AssizeError, Cluster, Run
 from .server import Server

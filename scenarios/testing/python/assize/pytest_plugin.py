@@ -1,4 +1,4 @@
-"""The fixture `kafka`: docs/guides/applications.md."""
+"""The fixture `kafka`: docs/guides/fixtures.md."""
 
 from __future__ import annotations
 

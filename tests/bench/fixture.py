@@ -64,7 +64,7 @@ def find_jars() -> Path | None:
     if own := os.environ.get("ASSIZE_KAFKA_JARS"):
         return Path(own)
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    return max(cache.glob("assize/jars-*"), default=None)
+    return max(cache.glob("assize/jars-[0-9]*[0-9]"), default=None)
 
 
 def is_listening(port: int) -> bool:

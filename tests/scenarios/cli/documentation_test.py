@@ -136,7 +136,8 @@ class Site(unittest.TestCase):
     def errors_with(self, text: str, page="README.md") -> str:
         """Builds a manual that has only its first page, and `text` in the named page."""
         root = self.folder / "clone"
-        for name in "docs/tools/build_site.py", "docs/tools/site.css", "tests/tidy/citations.py":
+        for name in ("docs/tools/build_site.py", "docs/tools/site.css", "docs/tools/search.js",
+                     "tests/tidy/citations.py"):
             (root / name).parent.mkdir(parents=True, exist_ok=True)
             (root / name).write_text(text_of(ROOT / name), encoding="utf-8")
         settings = text_of(DOCS / "tools/mkdocs.yml").partition("  - Gallery")[0]
@@ -149,7 +150,7 @@ class Site(unittest.TestCase):
     def test_has_no_broken_link_and_loads_nothing_from_other_hosts(self):
         done = self.build(ROOT)
         self.assertEqual(done.returncode, 0, done.stderr)
-        self.assertIn("min.insync.replicas", text_of(self.folder / "site/search/search_index.json"))
+        self.assertIn("min.insync.replicas", text_of(self.folder / "site/sections.js"))
 
     def test_mistakes_fail_the_build(self):
         self.assertEqual(self.errors_with("[a](#a-title) [b](tools) [c](https://example.org)"), "")

@@ -97,6 +97,27 @@ void add_corrupt_quorum_epochs(Observation& seen) {
     }
 }
 
+/// Finds the running nodes that stopped applying their own metadata log at a damaged batch. The
+/// checksum does not cover the length of a batch, so a longer batch only seems to be incomplete.
+/// Source: Kafka 4.4, FileLogInputStream.nextBatch.
+void add_corrupt_quorum_readers(Observation& seen) {
+    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
+    if (!logs) return;
+    for (const auto& [node, log] : logs->replicas) {
+        const auto damaged = seen.run().white_box().damage().damaged_at(*logs, node.value());
+        if (!damaged || !seen.run().is_running(node.value())) continue;
+        const std::string name = seen.setup().node_name(node.value());
+        const auto& applied =
+            seen.history().last<model::MetadataApplied>(seen.history().life_of(name));
+        if (!applied || applied->end != *damaged || log.end.value() <= *damaged) continue;
+        add_damage(seen, DamageKind::kStalled, {.node = name},
+                   seen.after_healing(fmt::format(
+                       "the metadata log is damaged on the disk of {}, which has applied no "
+                       "record from offset {} on",
+                       name, *damaged)));
+    }
+}
+
 /// Finds consumers that are stuck on a corrupt record of a follower. After a checksum error, a
 /// consumer keeps fetching from the same preferred read replica (KIP-392).
 void add_corrupt_followers(Observation& seen) {
@@ -224,6 +245,7 @@ void observe_corrupt_record(Observation& seen) {
     add_corrupt_quorum_leader(seen);
     add_corrupt_quorum_followers(seen);
     add_corrupt_quorum_epochs(seen);
+    add_corrupt_quorum_readers(seen);
     add_corrupt_followers(seen);
     add_divergence(seen, UndetectedDivergence::Cause::kDamagedOffset);
     for (const auto& leader : seen.history().all<model::BecameLeader>())

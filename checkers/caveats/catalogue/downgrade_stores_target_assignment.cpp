@@ -6,15 +6,18 @@ namespace assize::checkers {
 namespace {
 
 /// Returns true if a classic group is Stable in the generation in which its last downgrade began a
-/// rebalance.
-bool has_lost_rebalance(const std::vector<Past<model::GroupStateChanged>>& states) {
+/// rebalance. The downgrade of a replaced coordinator counts too, because its log can survive.
+bool has_lost_rebalance(const History& history, const std::string& group) {
+    const auto states = history.all<model::GroupStateChanged>(
+        {}, [&](const auto& each) { return each->group == group; });
     std::int32_t downgraded_in = -1;
     for (std::size_t i = 1; i < states.size(); ++i) {
         if (states[i - 1]->protocol != "classic" && states[i]->to == "PreparingRebalance")
             downgraded_in = states[i]->generation;
     }
-    return downgraded_in >= 0 && states.back()->protocol == "classic" &&
-           states.back()->to == "Stable" && states.back()->generation == downgraded_in;
+    if (downgraded_in < 0) return false;
+    const auto last = history.states_of_group(group).back();
+    return last->protocol == "classic" && last->to == "Stable" && last->generation == downgraded_in;
 }
 
 /// The stored assignment lacks the share of the member that left, and the rebalance that should
@@ -22,7 +25,7 @@ bool has_lost_rebalance(const std::vector<Past<model::GroupStateChanged>>& state
 /// Source: GroupMetadataManager.convertToClassicGroup, and replay() of a GroupMetadataValue.
 void add_lost_rebalances(Observation& seen) {
     for (const std::string& group : seen.groups()) {
-        if (!has_lost_rebalance(seen.history().states_of_group(group))) continue;
+        if (!has_lost_rebalance(seen.history(), group)) continue;
         const Cause cause = seen.after_healing(
             "a downgrade stored the target assignment of the group, and the coordinator changed "
             "before the following rebalance had ended");

@@ -256,6 +256,9 @@ Conclusion conclusion_of(const AuditResult& result) {
     if (runs > 0 && std::ranges::none_of(result.rows, &Row::unchecked) &&
         std::ranges::count(places, Impact::kLost, &CellPosition::impact) == 0) {
         details.push_back("No acknowledged record was lost in " + count_of(runs, "run") + ".");
+        if (result.has_steps())
+            details.emplace_back(
+                "To test your settings, also run the audit without the operation.");
     }
     std::ranges::move(doubts_about(result), std::back_inserter(details));
     conclusion.detail = fmt::format("{}", fmt::join(details, " "));

@@ -38,7 +38,7 @@ constexpr std::array<RiskPredicates, Risk::kNames.size()> kRiskPredicates{{
     {"", "", "stays on a removed broker", "stay on a removed broker"},
     {"", "", "ends with fewer replicas", "end with fewer replicas"},
     {"is in one rack", "are in one rack", "ends in one rack", "end in one rack"},
-    {"", "", "comes to depend on one rack", "come to depend on one rack"},
+    {"", "", "can no longer spare a rack", "can no longer spare a rack"},
     {"rejects writes after one more fault", "reject writes after one more fault", "", ""},
 }};
 

@@ -14,11 +14,9 @@ namespace {
 
 bool is_client_event_of_record(const EventLog& log, std::size_t index) {
     using namespace model;
-    return log
-        .is<SendInvoked, SendEnded, ProducerBatchSent, ProducerBatchRetried, ProducerBatchFailed,
-            ProducerBatchSplit, RecordIdentified, RecordDelivered, RecordProcessed,
-            RecordTransformed, AppProcessed, OffsetCommitted, OffsetPending, ConsumerPositionSet>(
-            index);
+    return log.is<SendInvoked, SendEnded, ProducerBatchSent, ProducerBatchRetried,
+                  ProducerBatchFailed, ProducerBatchSplit, RecordIdentified, RecordDelivered,
+                  RecordProcessed, RecordTransformed, AppProcessed>(index);
 }
 
 bool is_replica_event_of_record(const EventLog& log, std::size_t index) {
@@ -31,8 +29,13 @@ bool is_replica_event_of_record(const EventLog& log, std::size_t index) {
 }  // namespace
 
 void RecordTagger::take(const EventLog& log, std::size_t index) {
+    for (const auto& [name, offsets] : readers_.take(log, index)) {
+        Partition& partition = partition_named(name);
+        tag(entries_in(partition, partition.leader, offsets));
+    }
     if (is_client_event_of_record(log, index)) return on_client(log, index);
-    if (log.is<sim::ProcessDied>(index)) return on_death(log, index);
+    if (log.is<sim::ProcessStarted, sim::ProcessDied, sim::HostWiped>(index))
+        return on_process(log, index);
     const bool is_election = log.is<model::BecameLeader, model::PartitionChanged>(index);
     const bool is_append = log.is<model::BatchAppended>(index);
     if (!is_election && !is_append && !is_replica_event_of_record(log, index)) return;
@@ -90,9 +93,8 @@ void RecordTagger::on_client(const EventLog& log, std::size_t index) {
             std::move(sends);
     } else if (record && offset >= 0) {
         on_seen(partition, *offset, *record);
-        if (!log.is<model::SendEnded>(index)) on_progress(log, index, partition, *offset);
-    } else if (sends.empty()) {
-        on_position(log, index, partition);
+    } else if (offset && sends.empty()) {
+        tag(entries_in(partition, partition.leader, {*offset, *offset + 1}));
     }
 }
 
@@ -110,30 +112,6 @@ void RecordTagger::on_seen(Partition& partition, std::int64_t offset, const Even
         write(partition, topic, {offset, offset + 1, partition.leader_epoch});
     }
     join(send, entries.front());
-}
-
-void RecordTagger::on_progress(const EventLog& log, std::size_t index, Partition& partition,
-                               std::int64_t offset) {
-    Reader& reader = partition.readers[std::string(log.process_of(index))];
-    const auto group = log.text(index, "group");
-    (group ? reader.processed : reader.read) = offset + 1;
-    if (group) reader.group = *group;
-}
-
-/// Tags an event that has only offsets. A commit or a seek concerns the records that it passes.
-void RecordTagger::on_position(const EventLog& log, std::size_t index, Partition& partition) {
-    std::optional<std::int64_t> from = log.number(index, "offset");
-    std::int64_t to = from.value_or(0) + 1;
-    if (log.is<model::ConsumerPositionSet>(index)) {
-        from = log.number(index, &model::ConsumerPositionSet::position_before);
-        to = log.number(index, &model::ConsumerPositionSet::position_after).value_or(0);
-    } else if (from && log.is<model::OffsetCommitted, model::OffsetPending>(index)) {
-        to = *from;
-        const std::string group(log.text(index, "group").value_or(""));
-        from = std::exchange(partition.committed[group], to);
-    }
-    if (!from) return;
-    tag(entries_in(partition, partition.leader, {std::min(*from, to), std::max(*from, to)}));
 }
 
 // --- Replicas.
@@ -176,6 +154,9 @@ void RecordTagger::on_replica(const EventLog& log, std::size_t index, Partition&
     // These events drop or keep all records that the replica had.
     if (log.is<LogLoaded, LogCreated, LogRestarted, LogSetAside>(index))
         offsets = {replica.held.start, replica.held.end()};
+    if (log.is<LogCleaned>(index) && log.number(index, &LogCleaned::records_before) ==
+                                         log.number(index, &LogCleaned::records_after))
+        offsets = {0, 0};
     if (log.is<HighWatermarkMoved>(index) &&
         log.text(index, &HighWatermarkMoved::reason) != "leader")
         offsets = {0, 0};
@@ -193,21 +174,21 @@ void RecordTagger::on_replica(const EventLog& log, std::size_t index, Partition&
     if (log.is<LogSetAside>(index)) replica = {};
 }
 
-/// The death of a broker concerns all records that it holds. The death of a member of a group
-/// concerns the records that it has read, unless they are both processed and committed.
-void RecordTagger::on_death(const EventLog& log, std::size_t index) {
+/// The death of a broker and the loss of its disk concern all records that it holds.
+void RecordTagger::on_process(const EventLog& log, std::size_t index) {
+    const auto host = log.number(index, "host");
+    if (log.is<sim::ProcessStarted>(index)) {
+        process_on_host_[host.value_or(-1)] = log.process_of(index);
+        return;
+    }
+    const bool is_wipe = log.is<sim::HostWiped>(index);
+    const std::string process(is_wipe ? process_on_host_[host.value_or(-1)]
+                                      : log.process_of(index));
     for (auto& [name, partition] : partitions_) {
-        if (Reader* reader = sim::lookup(partition.readers, log.process_of(index));
-            reader && !reader->group.empty()) {
-            const std::int64_t done =
-                std::min(reader->processed, partition.committed[reader->group]);
-            tag(entries_in(partition, partition.leader, {done, reader->read}));
-            *reader = {};
-        }
-        Replica* replica = sim::lookup(partition.replicas, log.process_of(index));
+        Replica* replica = sim::lookup(partition.replicas, process);
         if (!replica) continue;
         tag(entries_in(partition, *replica, {replica->held.start, replica->held.end()}));
-        if (log.text(index, &sim::ProcessDied::death) == "wipe") *replica = {};
+        if (is_wipe) *replica = {};
     }
 }
 
@@ -256,7 +237,10 @@ void RecordTagger::write(Partition& partition, std::size_t topic, const HeldOffs
     written.back().from.end = written.back().to.end = range.end;
 
     Replica& leader = partition.leader;
-    if (topic > leader.topic) leader = {.topic = topic};
+    if (topic > leader.topic) {
+        leader = {.topic = topic};
+        readers_.restart(partition.name);
+    }
     const auto& ranges = leader.held.ranges;
     const bool is_latest = ranges.empty() || range.epoch > ranges.back().epoch ||
                            (range.epoch == ranges.back().epoch && range.end > ranges.back().end);

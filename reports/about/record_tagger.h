@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "reports/about/reader_progress.h"
 #include "reports/about/tags.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/held_offsets.h"
@@ -23,6 +24,9 @@ namespace assize::reports {
 ///                  topic was created again, the epoch follows the topic's number: orders-0:2.0@41.
 ///   orders-0@41    its offset. This is the first record that a client saw at that offset, or else
 ///                  the first one that a leader wrote there.
+///
+/// The cleaner reports only ranges, so each cleaning that removes a record concerns its whole
+/// range.
 ///
 /// Real nodes do not report their appends. The entry of a record then has the leader epoch in which
 /// a client first saw it, and a truncation concerns the entries of all earlier epochs.
@@ -44,12 +48,6 @@ private:
         HeldOffsets held = {};
         std::size_t topic = 0;  // An index in Partition::topic_ids.
     };
-    /// The offsets after the last records that a consumer has read and processed.
-    struct Reader {
-        std::int64_t read = 0;
-        std::int64_t processed = 0;
-        std::string group = {};  // Empty until it has processed a record.
-    };
     struct Partition {
         std::string name;
         std::uint32_t offsets;  // The name of its offsets.
@@ -57,23 +55,17 @@ private:
         std::vector<std::string> topic_ids = {};  // Empty if no replica has reported an append.
         Replica leader = {};  // The records that the latest leaders have written.
         std::map<std::string, Replica, std::less<>> replicas = {};
-        std::map<std::string, Reader, std::less<>> readers = {};
         std::map<std::int64_t, std::vector<EventTag>> sends_by_crc = {};
         std::map<std::pair<std::size_t, std::int64_t>, std::uint32_t> entries = {};
         std::vector<TagLink> written = {};
-        /// The last committed offset of each group.
-        std::map<std::string, std::int64_t, std::less<>> committed = {};
     };
 
     void on_client(const EventLog& log, std::size_t index);
     void on_seen(Partition& partition, std::int64_t offset, const EventTag& send);
-    static void on_progress(const EventLog& log, std::size_t index, Partition& partition,
-                            std::int64_t offset);
-    void on_position(const EventLog& log, std::size_t index, Partition& partition);
     void on_append(const EventLog& log, std::size_t index, Partition& partition);
     void on_replica(const EventLog& log, std::size_t index, Partition& partition,
                     Ranges::Range offsets);
-    void on_death(const EventLog& log, std::size_t index);
+    void on_process(const EventLog& log, std::size_t index);
 
     Partition& partition_named(std::string_view name);
     std::uint32_t entries_of(Partition& partition, std::size_t topic, std::int64_t epoch);
@@ -86,6 +78,8 @@ private:
     TagNames& names_;
     std::vector<EventTag>& tags_;
     sim::CachedMap<std::string, Partition> partitions_;
+    ReaderProgress readers_;
+    std::map<std::int64_t, std::string> process_on_host_;
     /// The sends that have an entry, the entries that have a send, and the offsets that lead to a
     /// record.
     TagSet linked_;

@@ -9,6 +9,14 @@
 
 namespace assize::reports {
 
+namespace {
+
+bool has_numbers(std::string_view name) {
+    return name.size() > 1 && (name.ends_with('/') || name.ends_with('@'));
+}
+
+}  // namespace
+
 EventTag TagLink::target_of(Ranges::Range part) const {
     if (!is_pairwise()) return to;
     return {to.name, to.begin + part.begin - from.begin, to.begin + part.end - from.begin};
@@ -49,14 +57,15 @@ std::optional<EventTag> TagNames::parse(std::string_view text) const {
             return EventTag{*name, numbered->range.begin, numbered->range.end};
     }
     const auto name = find(text);
-    if (!name || text.ends_with('@') || (text.ends_with('/') && text.size() > 1))
-        return std::nullopt;
+    // Users choose the names of groups and transactional ids, which can end in any character.
+    const bool is_chosen = text.starts_with("group:") || text.starts_with("transaction:");
+    if (!name || (has_numbers(text) && !is_chosen)) return std::nullopt;
     return EventTag{*name};
 }
 
 std::string TagNames::text_of(const EventTag& tag) const {
     const std::string& name = names_[tag.name];
-    if (!name.ends_with('/') && !name.ends_with('@')) return name;
+    if (!has_numbers(name)) return name;
     return tag.end == tag.begin + 1 ? fmt::format("{}{}", name, tag.begin)
                                     : fmt::format("{}{}..{}", name, tag.begin, tag.end - 1);
 }

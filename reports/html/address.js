@@ -60,5 +60,6 @@ function listenToAddress(show) {
 
 const eventLink = (id, ...text) =>
   element("a", {href: `#e${id}`}, ...(text.length ? text : [`#${id}`]));
-const aboutLink = (name, text = name) =>
-  element("a", {href: hashOf({about: [name]}), class: "about", title: `Follow ${name}`}, text);
+// `names` is one name, or a list of them.
+const aboutLink = (names, text = names) =>
+  element("a", {href: hashOf({about: [names].flat()}), class: "about", title: `Follow ${names}`}, text);

@@ -61,8 +61,8 @@ function selectionNotes(timeline) {
   }
   const others = selection.others.flatMap((entries) => tags.bySend(entries, 1));
   if (others.length) {
-    note("Another leader wrote there too: ", ...others.slice(0, LEADERS_SHOWN)
-      .flatMap((tag) => [aboutLink(tags.textOf(tag)), " "]));
+    note("Other records had this offset too: ",
+      ...others.flatMap((tag) => [aboutLink(tags.textOf(tag)), " "]));
   }
   if (selection.partitions.length === 1) note(...leadersOf(timeline));
   if (run.outline && selects(view)) {

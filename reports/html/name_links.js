@@ -32,10 +32,17 @@ function withLinks(text, tags, index) {
       : first ? nameOfOffsets(Number(first), Number(last), [...partitions], tags, index)
       : nameOfWord(word, text.slice(Math.max(at - 40, 0), at), tags);
     if (!name || !tags.parse(name)) continue;
-    parts.push(text.slice(end, at), aboutLink(name, word));
+    parts.push(text.slice(end, at), aboutLink(withOthers(name, tags), word));
     end = at + word.length;
   }
   return [...parts, text.slice(end)];
+}
+
+// If several records had an offset, the text may mean any of them, so its link selects them all.
+function withOthers(name, tags) {
+  if (!/^[^:]*@/.test(name)) return name;
+  const named = [tags.parse(name)];
+  return [name, ...tags.othersAt(named, tags.expand(named)).map((tag) => tags.textOf(tag))];
 }
 
 function nameOfWord(word, before, tags) {

@@ -21,7 +21,7 @@ class Tags {
     if (this.indexes.has(prefix) && Number(first) <= Number(last)) {
       return {name: this.indexes.get(prefix), begin: Number(first), end: Number(last) + 1};
     }
-    const isKnown = this.indexes.has(text) && !hasNumbers(text);
+    const isKnown = this.indexes.has(text) && (!hasNumbers(text) || /^(group|transaction):/.test(text));
     return isKnown ? {name: this.indexes.get(text), begin: 0, end: 1} : null;
   }
 

@@ -11,6 +11,7 @@ const TIMING_KEYS = {
     partition: {type: "string", description: "the partition of the event"},
     nth: {type: "integer", description: "the nth matching event"}}},
 };
+const FOR_FUTURE_TOPICS = ["message", "grant", "revoke"];  // Their topic need not exist yet.
 const SUGGESTIONS_MOST = 200;
 
 const choicesOf = (schema) => schema.anyOf?.flatMap(choicesOf) ?? [schema];
@@ -148,6 +149,7 @@ async function submitActionForm(event) {
   const inputs = [...byId("action-fields").querySelectorAll("[name]")];
   for (const input of inputs) input.removeAttribute("aria-invalid");
   patch(byId("action-error"));
+  say("");
   showWaiting(true);
   try {
     await requireTopic(read());
@@ -171,7 +173,8 @@ async function submitActionForm(event) {
 // Kafka's admin client would retry such a request until its timeout.
 async function requireTopic({when, for: duration, ...fault}) {
   const [[action, {topic, partition}]] = Object.entries(fault);
-  if (when || (!topic && typeof partition !== "string")) return;
+  if (when || FOR_FUTURE_TOPICS.includes(action)) return;
+  if (!topic && typeof partition !== "string") return;
   const {topics, metadata_from: source} = await ask("GET", "cluster");
   const partitions = topics.flatMap((each) =>
     each.partitions.map((one) => `${each.name}-${one.partition}`));

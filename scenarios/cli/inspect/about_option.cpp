@@ -28,7 +28,7 @@ sim::Result<reports::Followed, ExitCode> follow_about_option(
                 text, hint)));
     }
     if (!followed->others.empty()) {
-        fmt::print(stderr, "assize: another leader wrote there too; --about also takes {}\n",
+        fmt::print(stderr, "assize: other records had this offset too; --about also takes {}\n",
                    reports::listed(followed->others));
     }
     return std::move(*followed);

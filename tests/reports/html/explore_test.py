@@ -234,6 +234,8 @@ class Chromium(MainCases, unittest.TestCase):
         self.until(lambda: "producer-1/229" in self.text("#selected"))
         self.assertNotIn("truncated", " ".join(self.rows()))
         self.assertIn("consumer-1", self.lanes())
+        self.assertIn("about=orders-0@418&about=orders-0:1@418", self.value(
+            "[...document.querySelectorAll('#properties a')].map((each) => each.hash).join()"))
 
     def test_processes_have_only_their_events_and_lanes(self):
         self.open(LOSS, "#timeline")

@@ -13,6 +13,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
+LIBRARY = Path(__file__).resolve().parents[3] / "scenarios/library"
 
 
 class About(unittest.TestCase):
@@ -62,6 +63,31 @@ class About(unittest.TestCase):
         life = self.events(self.run_of("auto_commit_skips"), "--about", "orders-2@50", "--to", "9s")
         self.assertEqual([each["kind"] for each in life[-2:]], ["offset_committed", "process_died"])
         self.assertEqual(life[-1]["process"], "consumer-1")
+
+    def test_an_input_has_the_offset_that_an_abort_dropped_and_the_one_that_was_committed(self):
+        text = (LIBRARY / "transactions/exactly_once_pipeline.toml").read_text()
+        (self.folder / "pending.toml").write_text(text.partition("[[fault]]")[0] + "".join(
+            f'[[fault]]\nwhen = {{ event = "offset_pending", nth = 30 }}\n'
+            f'crash = "accounting-{worker}"\nfor = "2s"\n' for worker in (1, 2, 3)))
+        run = self.run_of("pending.toml")
+        pending = self.events(run, "--kind", "offset_pending")[29]["fact"]
+        life = self.events(run, "--about", f"{pending['partition']}@{pending['offset'] - 1}")
+        self.assertEqual([each["fact"]["commit"] for each in life
+                          if each["kind"] == "pending_offsets_decided"], [False, True])
+        self.assertIn("accounting", [each["process"][:10] for each in life
+                                     if each["kind"] == "process_died"])
+
+    def test_the_wipe_of_a_stopped_broker_and_a_group_with_any_name_can_be_followed(self):
+        (self.folder / "wipe.toml").write_text("""
+            phases.faults = "3s"
+            topic = [{ name = "t" }]
+            producer = [{ topic = "t", rate = 20 }]
+            consumer = [{ topics = ["t"], group = "a b/c@" }]
+            fault = [{ at = "1s", crash = "broker-1", for = "1s" },
+                     { at = "1500ms", wipe = "broker-1" }]""")
+        run = self.run_of("wipe.toml")
+        self.assertIn("host_wiped", [each["kind"] for each in self.events(run, "--about", "t-0@3")])
+        self.assertTrue(self.events(run, "--about", "group:a b/c@"))
 
     def test_a_transaction_after_a_restart_differs_from_the_one_with_its_number_before(self):
         run = self.run_of("exactly_once_pipeline")

@@ -122,9 +122,9 @@ def sections_of(page: Path) -> list[dict[str, str]]:
     """Returns the sections of a page for search.js, with links and code marks as plain text."""
     text = re.sub(r"!?\[([^]]*)\]\([^)]*\)", r"\1", page.read_text(encoding="utf-8"))
     headings = [match for match in HEADING.finditer(text) if match[1]]
-    path = re.sub(r"README\.md$", "index.md", page.relative_to(DOCS).as_posix())
+    path = re.sub(r"README$", "index", page.relative_to(DOCS).with_suffix("").as_posix())
     ends = [match.start() for match in headings[1:]] + [len(text)]
-    return [{"address": f"{path.removesuffix('.md')}.html#{anchor_of(match[1])}",
+    return [{"address": f"{path}.html#{anchor_of(match[1])}",
              "page": headings[0][1].replace("`", ""), "heading": match[1].replace("`", ""),
              "text": text[match.end():end].replace("`", "")}
             for match, end in zip(headings, ends)]

@@ -70,7 +70,9 @@ class About(unittest.TestCase):
             f'[[fault]]\nwhen = {{ event = "offset_pending", nth = 30 }}\n'
             f'crash = "accounting-{worker}"\nfor = "2s"\n' for worker in (1, 2, 3)))
         run = self.run_of("pending.toml")
-        pending = self.events(run, "--kind", "offset_pending")[29]["fact"]
+        crash = self.events(run, "--kind", "process_died")[0]
+        pending = [each["fact"] for each in self.events(run, "--kind", "offset_pending")
+                   if each["id"] < crash["id"]][-1]
         life = self.events(run, "--about", f"{pending['partition']}@{pending['offset'] - 1}")
         self.assertEqual([each["fact"]["commit"] for each in life
                           if each["kind"] == "pending_offsets_decided"], [False, True])

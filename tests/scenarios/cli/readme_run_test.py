@@ -32,7 +32,7 @@ def commands_of(page: Path) -> list[list[str]]:
     text = page.read_text(encoding="utf-8")
     lines = []
     for language, block in FENCED.findall(text):
-        if language == "python":
+        if language in ("python", "toml"):
             continue
         if block.startswith("$ "):  # The other lines are output.
             lines += re.findall(r"^\$ (.*)", block, re.MULTILINE)

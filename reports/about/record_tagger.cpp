@@ -33,9 +33,14 @@ void RecordTagger::take(const EventLog& log, std::size_t index) {
         Partition& partition = partition_named(name);
         tag(entries_in(partition, partition.leader, offsets));
     }
-    if (is_client_event_of_record(log, index)) return on_client(log, index);
-    if (log.is<sim::ProcessStarted, sim::ProcessDied, sim::HostWiped>(index))
-        return on_process(log, index);
+    if (is_client_event_of_record(log, index)) {
+        on_client(log, index);
+        return;
+    }
+    if (log.is<sim::ProcessStarted, sim::ProcessDied, sim::HostWiped>(index)) {
+        on_process(log, index);
+        return;
+    }
     const bool is_election = log.is<model::BecameLeader, model::PartitionChanged>(index);
     const bool is_append = log.is<model::BatchAppended>(index);
     if (!is_election && !is_append && !is_replica_event_of_record(log, index)) return;

@@ -25,8 +25,9 @@ void TransactionTagger::take(const EventLog& log, std::size_t index) {
     OfId* id = id_of(log, index);
     if (!id) return;
     tags_.push_back({id->name});
-    if (log.is<TransactionStateChanged>(index)) return on_state(log, index, *id);
-    if (log.is<TxnMarkerAppended>(index)) {
+    if (log.is<TransactionStateChanged>(index)) {
+        on_state(log, index, *id);
+    } else if (log.is<TxnMarkerAppended>(index)) {
         // A follower can copy a marker when the next transaction has been decided already.
         for (const EventTag& marker : entries) {
             if (!id->decided || markers_[marker.name].add(marker.range()).empty()) continue;

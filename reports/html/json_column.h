@@ -32,7 +32,10 @@ public:
     /// digest, is appended as a string instead, because JavaScript could not add it up exactly.
     void difference(std::int64_t value) {
         constexpr std::int64_t kHuge = std::int64_t{1} << 52;
-        if (value >= kHuge || value <= -kHuge) return raw(fmt::format("\"{}\"", value));
+        if (value >= kHuge || value <= -kHuge) {
+            raw(fmt::format("\"{}\"", value));
+            return;
+        }
         number(value - last_);
         last_ = value;
     }

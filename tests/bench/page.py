@@ -16,8 +16,8 @@ from pathlib import Path
 sys.path[:0] = ["@CMAKE_CURRENT_SOURCE_DIR@", "@PROJECT_SOURCE_DIR@/tests/reports/html"]
 sys.dont_write_bytecode = True
 
-from chromium import open_browser
-from commands import CRASH, FILES, fault, group, scenario
+from chromium import open_browser  # noqa: E402
+from commands import CRASH, FILES, fault, group, scenario  # noqa: E402
 
 SCENARIOS = {
     "hour": FILES["hour.toml"],

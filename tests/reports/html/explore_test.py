@@ -13,7 +13,7 @@ import time
 import unittest
 from pathlib import Path
 
-from chromium import By, Keys, open_browser  # First: it may change the Python.
+from chromium import Keys, open_browser  # First: it may change the Python.
 
 from firefox import open_firefox
 from paper import Paper

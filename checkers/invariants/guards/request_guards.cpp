@@ -34,22 +34,12 @@ constexpr auto kGuardRows = std::to_array<GuardRow>({
 });
 static_assert(kGuardRows.size() == static_cast<std::size_t>(EpochKind::kProducer) + 1);
 
-/// Compares a stored key with a view, because clang 14 cannot compare these two tuples directly.
-struct SoughtGuard {
-    using Stored = std::tuple<Life, EpochKind, std::string>;
-    using View = std::tuple<Life, EpochKind, std::string_view>;
-    View view;
-
-    friend bool operator<(const Stored& key, const SoughtGuard& of) { return View(key) < of.view; }
-    friend bool operator<(const SoughtGuard& of, const Stored& key) { return of.view < View(key); }
-};
-
 }  // namespace
 
 const RequestGuards::Known* RequestGuards::newer_than(const KeyView& key, std::int64_t epoch,
                                                       sim::EventId received_at,
                                                       std::string_view api) const {
-    const auto found = known_.find(SoughtGuard{key});
+    const auto found = known_.find(key);
     if (found == known_.end() || found->second.rises_since > received_at) return nullptr;
     // These requests raise the epoch. If the response is lost, the client repeats the old epoch.
     const bool raises =
@@ -91,7 +81,7 @@ RequestGuards::Known& RequestGuards::learn(const sim::Event& event, EpochKind ki
                                            std::string_view of, std::int64_t epoch) {
     const Known first{epoch, 0, event.id, event.id};
     const KeyView key{life_of(event), kind, of};
-    const auto found = known_.find(SoughtGuard{key});
+    const auto found = known_.find(key);
     if (found == known_.end()) return known_.emplace(Key(key), first).first->second;
     Known& known = found->second;
     if (epoch < known.epoch) known = first;

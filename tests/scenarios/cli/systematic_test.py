@@ -122,11 +122,12 @@ class Reports(Searches):
         picture = ElementTree.parse(self.folder / "out/hunt/fault-map.svg").getroot()
         self.assertIn("power loss", " ".join(picture.itertext()))
         page = (self.folder / "out/hunt/hunt.html").read_text()
-        cell = r"<summary>ok, (\d+) s #(\d+)</summary><code>(.*?)</code>"
+        cell = r"<summary>ok, ([\d.]+) s #(\d+)</summary><code>(.*?)</code>"
         seconds, number, command = re.search(cell, page).groups()
         alone = json.loads(self.call(HELD, PROGRAM, *shlex.split(command)[1:], "--json"))
         outage = alone["account"]["longest_write_outage"]["span_ms"]
-        self.assertEqual(round((outage[1] - outage[0]) / 1000), int(seconds))
+        digits = len(seconds.partition(".")[2])
+        self.assertEqual(round((outage[1] - outage[0]) / 1000, digits), float(seconds))
         self.call(HELD, PROGRAM, "run", f"out/hunt/case-{number}.toml")
 
     def test_a_loss_is_reported_and_fails_the_search_with_one_fault_unless_allowed(self):

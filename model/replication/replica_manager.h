@@ -120,7 +120,8 @@ public:
     wire::ErrorCode follow(sim::Fiber& fiber, const metadata::LocalPartition& local);
     /// Creates the replica and its log if they do not exist, without a change of its role.
     wire::ErrorCode create(sim::Fiber& fiber, const metadata::LocalPartition& local);
-    /// Stops the replica and deletes its log. Does nothing if there is no such replica.
+    /// Stops the replica and deletes its log (see LogManager::remove()). Does nothing if there is
+    /// no such replica.
     wire::ErrorCode remove(sim::Fiber& fiber, const metadata::LocalChanges::Removed& removed);
     /// Stops fetching for a replica until it follows in another epoch.
     void stop_fetching(const Partition& partition, std::string_view reason);

@@ -19,6 +19,7 @@ void ReplicaManager::apply(sim::Fiber& fiber, const metadata::MetadataDelta& del
     if (!delta.changed_brokers().empty()) end_idle();
     const metadata::LocalChanges changes = metadata::local_changes(delta, options_.broker);
     for (const auto& removed : changes.removed) remove(fiber, removed);
+    options_.logs.checkpoint_removals(fiber);
     for (const auto& local : changes.leads) lead(fiber, local);
     for (const auto& local : changes.follows) follow(fiber, local);
     if (resigns_late_) report_leaderships(fiber);

@@ -152,6 +152,7 @@ wire::StopReplicaResponse ControlRequests::stop_replica(sim::Fiber& fiber,
             response.partition_errors.push_back({topic.topic_name, state.partition_index, error});
         }
     }
+    options_.logs.checkpoint_removals(fiber);
     return response;
 }
 

@@ -112,9 +112,17 @@ LogManager::Result<void> LogManager::remove(sim::Fiber& fiber, const TopicPartit
     TRY(log->rename_and_close(fiber, path));
     log->directory().unlink_later(path, fiber.now() + log->config().file_delete_delay);
     logs_.erase(partition);
-    cleaner_.forget(fiber, *log);
-    checkpoint_all_of(fiber, log->directory());
+    removed_.push_back(log);
     return {};
+}
+
+void LogManager::checkpoint_removals(sim::Fiber& fiber) {
+    const auto removed = std::exchange(removed_, {});
+    for (const auto& log : removed) cleaner_.forget(fiber, *log);
+    for (const auto& directory : directories_) {
+        const auto is_in_it = [&](const auto& log) { return &log->directory() == directory.get(); };
+        if (std::ranges::any_of(removed, is_in_it)) checkpoint_all_of(fiber, *directory);
+    }
 }
 
 /// As Kafka's "orders-0.<32 hexadecimal digits>-delete"; here they count instead of being random.

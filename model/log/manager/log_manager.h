@@ -116,8 +116,13 @@ public:
                                                         const LogPlacement& placement,
                                                         const LogConfig& config);
     /// Renames the log's directory to "...-delete"; its files go after file.delete.delay.ms.
-    /// No log: nothing to do.
+    /// Does nothing if there is no such log. checkpoint_removals() must be called before a log of
+    /// that name is created again.
     Result<void> remove(sim::Fiber& fiber, const TopicPartition& partition);
+    /// Drops the removed logs from the checkpoints. Kafka does that once for all logs of a request,
+    /// so a checkpoint that cannot be written keeps none of them from being removed.
+    /// Source: LogManager.asyncDelete.
+    void checkpoint_removals(sim::Fiber& fiber);
     /// Truncates, and checkpoints the recovery point. Fails: as PartitionLog::truncate_to.
     Result<RecordCount> truncate_to(sim::Fiber& fiber, PartitionLog& log, Offset end);
     Result<void> truncate_fully_and_start_at(sim::Fiber& fiber, PartitionLog& log, Offset start);
@@ -178,7 +183,8 @@ private:
     std::vector<std::unique_ptr<LogDirectory>> directories_;
     std::vector<DirectoryState> ledgers_;
     std::map<TopicPartition, std::shared_ptr<PartitionLog>> logs_;
-    std::vector<std::string> conflicts_;  // Paths of second logs of a partition.
+    std::vector<std::shared_ptr<PartitionLog>> removed_;  // Since checkpoint_removals().
+    std::vector<std::string> conflicts_;                  // Paths of second logs of a partition.
     bool needs_recovery_ = false;
     std::optional<BrokerEpoch> previous_broker_epoch_;
     sim::Condition directory_failed_;

@@ -95,6 +95,7 @@ TEST(LogManagerTest, a_removed_log_goes_after_a_delay) {
     world.run([&](sim::Fiber& fiber, LogManager& manager) {
         ASSERT_TRUE(manager.get_or_create(fiber, place("orders", 0), {}));
         ASSERT_TRUE(manager.remove(fiber, {"orders", 0}));
+        manager.checkpoint_removals(fiber);
         EXPECT_EQ(manager.get({"orders", 0}), nullptr);
         const std::string renamed = "/a/orders-0.00000000000000010000000000000001-delete";
         EXPECT_TRUE(world.world().disk().exists(renamed));
@@ -102,6 +103,22 @@ TEST(LogManagerTest, a_removed_log_goes_after_a_delay) {
         fiber.sleep(sim::Duration::seconds(61));
         EXPECT_FALSE(world.world().disk().exists(renamed));
         EXPECT_TRUE(world.world().disk().exists("/a/orders-0"));
+    });
+}
+
+TEST(LogManagerTest, a_checkpoint_that_fails_keeps_no_log_from_being_removed) {
+    ManagerWorld world;
+    world.run([&](sim::Fiber& fiber, LogManager& manager) {
+        for (const int partition : {0, 1, 2})
+            ASSERT_TRUE(manager.get_or_create(fiber, place("orders", partition), {}));
+        ASSERT_TRUE(world.world().disk().exists("/a/orders-2"));
+        const auto fault = world.world().disk().install(
+            {.path = "/a/*-checkpoint*", .operation = sim::DiskOperation::kWrite});
+        for (const int partition : {0, 2})
+            ASSERT_TRUE(manager.remove(fiber, {"orders", partition}));
+        manager.checkpoint_removals(fiber);
+        EXPECT_FALSE(manager.directories()[0]->online());
+        EXPECT_FALSE(world.world().disk().exists("/a/orders-2"));
     });
 }
 

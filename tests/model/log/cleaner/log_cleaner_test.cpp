@@ -97,6 +97,7 @@ TEST_F(LogCleanerTest, a_truncated_log_is_dirty_from_there_on) {
         ASSERT_TRUE(manager.truncate_to(fiber, *log, Offset(1)));
         EXPECT_EQ(checkpoint(), "0\n1\norders 0 0\n");
         ASSERT_TRUE(manager.remove(fiber, log->partition()));
+        manager.checkpoint_removals(fiber);
         EXPECT_EQ(checkpoint(), "0\n0\n");
     });
 }

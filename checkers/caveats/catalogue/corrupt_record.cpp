@@ -50,71 +50,47 @@ void add_corrupt_quorum_leader(Observation& seen) {
     }
 }
 
-/// Finds the nodes whose own metadata log is corrupt and ends inside a batch of the leader. The
-/// checksum does not cover the base offset of a batch, so recovery keeps a batch whose offset has
-/// changed. The node then rejects the leader's batch, which begins below the node's log end.
+/// Returns true if a node's metadata log ends inside a batch of the leader. The checksum does not
+/// cover the base offset of a batch, so recovery keeps a batch whose offset has changed. The node
+/// then rejects the leader's batch, which begins below the node's log end.
 /// Source: Kafka 4.4, DefaultRecordBatch; UnifiedLog.append.
+bool ends_inside_batch(const Observation& seen, const PartitionShadow& logs, model::Offset end) {
+    const auto leader = seen.white_box().quorum().latest_leader();
+    const ReplicaShadow* source = leader ? logs.find(model::BrokerId(*leader)) : nullptr;
+    const auto epoch = source ? source->epoch_at(end) : std::nullopt;
+    const auto* written = epoch ? sim::lookup(logs.epochs, *epoch) : nullptr;
+    const BatchMark* next = written ? written->find_around(end) : nullptr;
+    return next && next->base != end;
+}
+
+/// Finds the nodes that are stuck because their own metadata log is corrupt.
 void add_corrupt_quorum_followers(Observation& seen) {
-    const auto leader = seen.run().white_box().quorum().latest_leader();
-    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
-    const ReplicaShadow* source = leader && logs ? logs->find(model::BrokerId(*leader)) : nullptr;
-    if (!source) return;
-    for (const auto& [node, log] : logs->replicas) {
-        const auto epoch = source->epoch_at(log.end);
-        const auto written = epoch ? logs->epochs.find(*epoch) : logs->epochs.end();
-        if (written == logs->epochs.end()) continue;
-        const BatchMark* next = written->second.find_around(log.end);
-        if (!next || next->base == log.end ||
-            !seen.run().white_box().damage().damaged_at(*logs, node.value()))
-            continue;
-        const std::string name = seen.setup().node_name(node.value());
-        add_damage(seen, DamageKind::kStalled, {.node = name},
-                   seen.after_healing(fmt::format(
-                       "the metadata log is damaged on the disk of {}, and ends at offset {}, "
-                       "which is inside a batch of the leader",
-                       name, log.end.value())));
-    }
-}
-
-/// Finds the brokers that took a damaged epoch from their own metadata log when they started. The
-/// checksum does not cover the epoch of a batch either. The leader rejects each fetch from a later
-/// epoch than its own, and a node that is not a voter cannot start an election.
-/// Source: Kafka, QuorumState.initialize.
-void add_corrupt_quorum_epochs(Observation& seen) {
-    const WhiteBox& box = seen.run().white_box();
     const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
     if (!logs) return;
     for (const auto& [node, log] : logs->replicas) {
-        if (!box.quorum().is_ahead_of_voters(node.value()) ||
-            !box.damage().damaged_at(*logs, node.value()))
-            continue;
+        const auto damaged = seen.white_box().damage().damaged_at(*logs, node.value());
+        if (!damaged) continue;
         const std::string name = seen.setup().node_name(node.value());
-        add_damage(seen, DamageKind::kStalled, {.node = name},
-                   seen.after_healing(fmt::format(
-                       "the metadata log is damaged on the disk of {}, which now has a later "
-                       "epoch than all controllers",
-                       name)));
-    }
-}
-
-/// Finds the running nodes that stopped applying their own metadata log at a damaged batch. The
-/// checksum does not cover the length of a batch, so a longer batch only seems to be incomplete.
-/// Source: Kafka 4.4, FileLogInputStream.nextBatch.
-void add_corrupt_quorum_readers(Observation& seen) {
-    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
-    if (!logs) return;
-    for (const auto& [node, log] : logs->replicas) {
-        const auto damaged = seen.run().white_box().damage().damaged_at(*logs, node.value());
-        if (!damaged || !seen.run().is_running(node.value())) continue;
-        const std::string name = seen.setup().node_name(node.value());
+        const auto add = [&](const std::string& result) {
+            add_damage(seen, DamageKind::kStalled, {.node = name},
+                       seen.after_healing(fmt::format(
+                           "the metadata log is damaged on the disk of {}, {}", name, result)));
+        };
+        if (ends_inside_batch(seen, *logs, log.end))
+            add(fmt::format("and ends at offset {}, which is inside a batch of the leader",
+                            log.end.value()));
+        // The checksum does not cover the epoch of a batch either. The leader rejects each fetch
+        // from a later epoch than its own, and a node that is not a voter cannot start an election.
+        // Source: Kafka, QuorumState.initialize.
+        if (seen.white_box().quorum().is_ahead_of_voters(node.value()))
+            add("which now has a later epoch than all controllers");
+        // Nor does it cover the length, so a longer batch only seems to be incomplete.
+        // Source: Kafka 4.4, FileLogInputStream.nextBatch.
         const auto& applied =
             seen.history().last<model::MetadataApplied>(seen.history().life_of(name));
-        if (!applied || applied->end != *damaged || log.end.value() <= *damaged) continue;
-        add_damage(seen, DamageKind::kStalled, {.node = name},
-                   seen.after_healing(fmt::format(
-                       "the metadata log is damaged on the disk of {}, which has applied no "
-                       "record from offset {} on",
-                       name, *damaged)));
+        if (seen.run().is_running(node.value()) && applied && applied->end == *damaged &&
+            log.end.value() > *damaged)
+            add(fmt::format("which has applied no record from offset {} on", *damaged));
     }
 }
 
@@ -244,8 +220,6 @@ void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
     add_corrupt_quorum_leader(seen);
     add_corrupt_quorum_followers(seen);
-    add_corrupt_quorum_epochs(seen);
-    add_corrupt_quorum_readers(seen);
     add_corrupt_followers(seen);
     add_divergence(seen, UndetectedDivergence::Cause::kDamagedOffset);
     for (const auto& leader : seen.history().all<model::BecameLeader>())

@@ -244,7 +244,12 @@ void add_wait_after_late_hint(Observation& seen, const state::ReadSpan& span) {
     for (const auto& hint : redirections_of(seen, reader)) {
         const Where until_arrival{.after = old.topic_deletion()->event,
                                   .before = history.arrival_of(hint).id};
-        if (hint.id > log.history->leaderships.front().event ||
+        // A broker that is behind can still have the old topic when the new one has a leader.
+        const auto& set_aside =
+            history.first<model::LogSetAside>({hint.process, name, old.topic_deletion()->event});
+        const bool is_of_old_topic = hint.id < log.history->leaderships.front().event ||
+                                     (set_aside && hint.id < set_aside.id);
+        if (!is_of_old_topic ||
             !history.has<model::MessageSent>(until_arrival, is_response_to(host, "Metadata")))
             continue;
         return seen.add(

@@ -441,6 +441,26 @@ TEST(CaveatsOfKraft, explain_nothing_with_zookeeper) {
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
 }
 
+std::string caveats_of_markers_for_deleted_topic(bool registers_again, std::int32_t cached_leader) {
+    RunConfig setup = usual_with_zookeeper();
+    setup.producers[0].transactional_id = "pay";
+    ScriptedTrial trial(setup);
+    trial.begin();
+    trial.tell("broker-2",
+               model::PartitionMetadataCached{2, 1, "orders", 0, cached_leader, 0, {1}});
+    trial.tell("broker-1", model::TopicDeleted{1, 1, 9, "orders", ScriptedTrial::kTopicId});
+    if (registers_again) trial.tell("broker-2", model::BrokerRegistered{2, "", std::nullopt, 7});
+    trial.phase(model::Phase::kHealing);
+    trial.tell("broker-2", model::TransactionMarkersSent{"pay", 1, 0, 0, true, "orders-0", 1});
+    return trial.caveats(Anomaly::kOpenTransaction, {.transactional_id = "pay"});
+}
+
+TEST(MissedDeletion, explains_endless_markers_only_if_the_coordinator_could_not_learn_of_it) {
+    EXPECT_EQ(caveats_of_markers_for_deleted_topic(true, 1), "broker-misses-topic-deletion");
+    EXPECT_EQ(caveats_of_markers_for_deleted_topic(false, 1), "");
+    EXPECT_EQ(caveats_of_markers_for_deleted_topic(true, -2), "");
+}
+
 class MetadataUpdatesTest : public CaveatsWithZooKeeper {
 protected:
     void receive(std::int32_t id) {

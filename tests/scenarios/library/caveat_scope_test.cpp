@@ -242,6 +242,7 @@ const std::vector<Pairing> kPairings{
     {"assignment-sent-once", kAfter, {kStuckGroup}},
     {"assignment-taken-late", kAfter, {kTwoOwners}},
     {"auto-commit-skips-unvalidated-position", kAfter, {kRepeat, kSkip}},
+    {"broker-misses-topic-deletion", kAfter, {kSkip}},
     {"classic-members-miss-rebalance", kAfter, {kStuckGroup}},
     {"clock-jump", kAfter, {kLoss, kSkip, kStuckGroup}},
     {"cluster-replaced", kBefore, {kTwoOwners}},

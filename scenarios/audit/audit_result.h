@@ -206,7 +206,7 @@ struct AuditedOperation {
 /// A better reassignment, and the result line of its own audit.
 struct Correction {
     std::string path;
-    std::int64_t changed;  // See CorrectedMoves.
+    std::int64_t changed, undone;  // See CorrectedMoves.
     std::string label;
     std::string sentence;  // If the result is undecided, further sentences say why.
 };

@@ -79,7 +79,7 @@ sim::Result<void, std::string> add_correction(AuditResult& result, Deployment de
     }
     const auto conclusion = wording::conclusion_of(TRY(run_audit(deployment, cluster, options)));
     const bool is_open = conclusion.code == ExitCode::kUndecided;
-    result.correction = {path, corrected->changed, conclusion.label,
+    result.correction = {path, corrected->changed, corrected->undone, conclusion.label,
                          conclusion.sentence + (is_open ? ". " + conclusion.detail : ".")};
     return {};
 }

@@ -40,6 +40,9 @@ struct ReportedState {
 
     std::map<std::int32_t, Broker> brokers = {};
     bool lists_all_running_brokers = false;
+    /// True if kafka-topics has printed "Elr: N/A", which it does if the brokers do not support
+    /// DescribeTopicPartitions.
+    bool cannot_describe_elrs = false;
     /// The voters of the KRaft quorum. The value is true if a voter is in sync with its leader.
     std::map<std::int32_t, std::optional<bool>> voters = {};
     std::set<std::int32_t> observers = {};

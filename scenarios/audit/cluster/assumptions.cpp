@@ -122,6 +122,13 @@ void assume_minimum_isr(Deployment& deployment) {
 
 void assume_release(Deployment& deployment) {
     const KafkaVersion simulated = deployment.zookeepers > 0 ? KafkaVersion{3, 9} : KafkaVersion{};
+    if (!deployment.version && deployment.zookeepers == 0 &&
+        deployment.state.cannot_describe_elrs) {
+        deployment.version = KafkaVersion{3, 7};
+        add_assumption(deployment, Note::Weight::kLoss,
+                       "No release is given. The topics have \"Elr: N/A\", as with ZooKeeper or "
+                       "before 3.8, so Kafka 3.7 is assumed.");
+    }
     if (!deployment.version || (deployment.zookeepers > 0 && *deployment.version > simulated)) {
         add_assumption(
             deployment, Note::Weight::kOutage,

@@ -262,12 +262,12 @@ std::string name_of_group(const AuditedOperation& operation, std::size_t group) 
     const auto is_alike = [&](const PlacementGroup& each) {
         return words_of_step(operation, each).name == name;
     };
-    // A number would look like the id of a broker.
+    // A number would look like the id of a broker, and a letter alone like a rack.
     std::string letters;
     for (auto rest = std::ranges::count_if(std::span(groups).first(group + 1), is_alike);
          rest-- > 0; rest /= 26)
         letters.insert(0, 1, static_cast<char>('a' + rest % 26));
-    return fmt::format("{}-{}", name, letters);
+    return fmt::format("{}-set-{}", name, letters);
 }
 
 std::vector<Row> rows_of_steps(const AuditedOperation& operation) {

@@ -213,6 +213,9 @@ std::optional<CorrectedMoves> corrected_moves(const Operation& operation, const 
         if (!risks) continue;
         BrokerIds replicas = chooser.correct(move.partition, move.replicas, risks.mapped());
         corrected.changed += replicas != move.replicas;
+        corrected.undone +=
+            replicas != move.replicas &&
+            std::ranges::is_permutation(replicas, before.partitions[move.partition].replicas);
         move = with_replicas(move, std::move(replicas));
     }
     for (const auto& [index, risks] : flawed) {

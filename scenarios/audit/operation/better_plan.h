@@ -24,6 +24,7 @@ RestartOrder restart_order_of(const Operation& operation, const Steps& answer);
 struct CorrectedMoves {
     std::vector<Operation::Move> moves;
     std::int64_t changed = 0;  // The number of moves that were changed or added.
+    std::int64_t undone = 0;   // The number of changed moves that keep the present replicas.
 };
 
 /// Changes the moves that have risks, and adds a move for each partition that stays on a removed

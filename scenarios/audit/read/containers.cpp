@@ -115,6 +115,8 @@ std::optional<KafkaVersion> release_of_image(const std::string& image) {
         }
         return release;
     }
+    // Bitnami has published no free image since Kafka 4.0.
+    if (!version && has_any_part(image, "bitnami/ bitnamilegacy/")) return KafkaVersion{4, 0};
     if (!version || !has_any_part(image, "/cp- /confluent-local")) return version;
     const auto [major, minor] = *version;
     if (major >= 7) return KafkaVersion{major - 4, minor};

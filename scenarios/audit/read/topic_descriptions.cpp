@@ -148,6 +148,8 @@ private:
                              .elr = ids("Elr:"),
                              .adding = ids("Adding Replicas:"),
                              .removing = ids("Removing Replicas:")};
+        if (described_field(line, "Elr:") == "N/A")
+            reading_.deployment.state.cannot_describe_elrs = true;
         const auto drop = [](BrokerIds& all, const BrokerIds& others) {
             std::erase_if(all, [&](std::int32_t id) { return sim::contains(others, id); });
         };

@@ -183,9 +183,10 @@ std::vector<CellPosition> affected_places(const AuditResult& result) {
 }
 
 std::string impact_kind_sentence(const AuditResult& result, CellPosition place) {
+    const std::string length = place.cell().runs > 1 ? " for up to " : " for ";
     return fmt::format("{} {}{}{}", place.row->subject, kImpactNames[place.impact].verb,
                        of_topics(result, place.cell()),
-                       place.cell().longest > kLongestFailover ? " for " + cell_text(place) : "");
+                       place.cell().longest > kLongestFailover ? length + cell_text(place) : "");
 }
 
 std::string cell_text(CellPosition place) {

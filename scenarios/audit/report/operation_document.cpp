@@ -142,10 +142,14 @@ void add_better_plan(Document& document, const AuditResult& result) {
     const AuditedOperation& operation = *result.operation;
     if (const auto& correction = result.correction) {
         document.heading("A corrected reassignment");
+        const std::string undone = correction->undone == 0
+                                       ? ""
+                                       : fmt::format(", and leaves {} on the present brokers",
+                                                     count_of(correction->undone, "partition"));
         document.paragraph(fmt::format(
-            "It changes or adds the {} of {}. With it, the result is {}: {}",
+            "It changes or adds the {} of {}{}. With it, the result is {}: {}",
             correction->changed == 1 ? "move" : "moves", count_of(correction->changed, "partition"),
-            correction->label, correction->sentence));
+            undone, correction->label, correction->sentence));
         document.code("Check it", "--reassign " + reports::for_shell(correction->path));
     }
     document.heading("The order of restarts");

@@ -159,6 +159,7 @@ class Moves(OperationTest):
                                             ("remove 3", "left-on-removed-broker", "t-3")})
         self.assertEqual((result["corrected"]["changed"], result["corrected"]["label"]),
                          (3, "PASSED"))
+        self.assertRegex(self.text, "and leaves . partitions? on the present brokers")
         path = self.folder / result["corrected"]["path"]
         self.assertEqual({each["partition"]: each["replicas"]
                           for each in json.loads(path.read_text())["partitions"]},
@@ -333,7 +334,7 @@ class OneMoreFault(OperationTest):
     def test_three_replicas_survive_it(self):
         result = self.audit(HELD, cluster(sound()), "--restart=all", moves={"t-0": [4, 2, 3]})
         self.assertEqual([row["fault"] for row in result["rows"] if "disk" in row["fault"]],
-                         ["move-a-disk-loss", "restart-a-disk-loss"])
+                         ["move-set-a-disk-loss", "restart-set-a-disk-loss"])
         self.assertRegex(self.stderr, "^The exact answer")
         self.audit(UNDECIDED, cluster(sound()), "--restart=all", "--runs=1")
 
@@ -351,7 +352,8 @@ class OneMoreFault(OperationTest):
 
     def test_an_impact_that_needs_no_operation_is_not_its_risk(self):
         result = self.audit(HELD, cluster(sound(Partition([1]), min_isr=1)), moves={"t-0": [4]})
-        harms = next(row["harms"] for row in result["rows"] if row["fault"] == "move-a-disk-loss")
+        harms = next(row["harms"] for row in result["rows"]
+                     if row["fault"] == "move-set-a-disk-loss")
         self.assertEqual(harms["lost"]["concern"], "without-operation")
         self.assertNotIn("records are lost after", self.text)
 

@@ -327,6 +327,19 @@ server.port: 80
          "spring.kafka.properties[acks]=1\n#---\nspring.profiles=dev\nspring.a=1\n"});
 }
 
+TEST(TopicDescriptionsFile, shows_whether_the_cluster_can_have_eligible_leader_replicas) {
+    const auto has_them = [](const std::string& elr) {
+        return deployment_in_texts(
+                   {{"topics.txt",
+                     "Topic: t PartitionCount: 1 ReplicationFactor: 1 Configs:\n"
+                     "\tTopic: t\tPartition: 0\tLeader: 7\tReplicas: 7\tIsr: 7\tElr: " +
+                         elr + "\tLastKnownElr: " + elr + "\n"}})
+            .has_eligible_leaders();
+    };
+    EXPECT_TRUE(has_them(""));
+    EXPECT_FALSE(has_them("N/A"));
+}
+
 TEST(TopicDescriptionsFile, is_read_in_the_layout_of_each_release) {
     const Deployment read = deployment_in_texts({{"topics.txt", R"($ kafka-topics --describe
 Topic:old	PartitionCount:1	ReplicationFactor:2	Configs:	MarkedForDeletion:true

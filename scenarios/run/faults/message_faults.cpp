@@ -337,13 +337,19 @@ std::string_view verb_of(const fault::Message& message) {
     return "?";
 }
 
+std::string ordinal(std::uint64_t number) {
+    constexpr std::string_view kEndings[] = {"th", "st", "nd", "rd"};
+    const std::uint64_t digit = number % 10;
+    return fmt::format("{}{}", number, kEndings[digit > 3 || number % 100 / 10 == 1 ? 0 : digit]);
+}
+
 std::string which(const fault::Message& message) {
     const std::uint64_t nth = message.nth.value_or(1);
     const std::uint64_t count = message.count.value_or(1);
     if (!message.nth && !message.count) return "each";
-    if (count == 1) return nth == 1 ? "the next" : fmt::format("number {} of the next", nth);
-    if (nth == 1) return fmt::format("the next {}", count);
-    return fmt::format("numbers {} to {} of the next", nth, nth + count - 1);
+    if (nth == 1) return count == 1 ? "the next" : fmt::format("the next {}", count);
+    if (count == 1) return "the " + ordinal(nth);
+    return fmt::format("the {} to the {}", ordinal(nth), ordinal(nth + count - 1));
 }
 
 constexpr FaultWords kInjectedResponseWords{"$1 $2", "injected error", "a fault will $1 $2"};

@@ -72,6 +72,13 @@ Effect of_rules(const World& world, Names targets, FaultDescription what, MakeRu
         .revert = [guards] { guards->clear(); }};
 }
 
+Effect of_rules_between(const World& world, const Sides& sides, FaultDescription what,
+                        MakeRules make) {
+    Effect effect = of_rules(world, sides.both(), std::move(what), std::move(make));
+    effect.sides = {sides.from, sides.to};
+    return effect;
+}
+
 template <class Rule, class... Args>
 MakeRules one_rule(Args... args) {
     return [=] {
@@ -85,11 +92,9 @@ MakeRules one_rule(Args... args) {
 /// hosts. `args` are additional arguments for the constructor of `Rule`.
 template <class Rule, class... Args>
 Effect rule_between(const World& world, const Sides& sides, FaultDescription what, Args... args) {
-    Effect effect =
-        of_rules(world, sides.both(), std::move(what),
-                 one_rule<Rule>(world.hosts(sides.from), world.hosts(sides.to), args...));
-    effect.sides = {sides.from, sides.to};
-    return effect;
+    return of_rules_between(
+        world, sides, std::move(what),
+        one_rule<Rule>(world.hosts(sides.from), world.hosts(sides.to), args...));
 }
 
 /// Like rule_between(), for a `Rule` that affects one direction. It installs one for each
@@ -99,13 +104,11 @@ Effect rules_both_ways(const World& world, const Sides& sides, FaultDescription 
                        Args... args) {
     const sim::HostSet from = world.hosts(sides.from);
     const sim::HostSet to = world.hosts(sides.to);
-    Effect effect = of_rules(world, sides.both(), std::move(what), [=] {
+    return of_rules_between(world, sides, std::move(what), [=] {
         auto rules = one_rule<Rule>(from, to, args...)();
         rules.push_back(std::make_unique<Rule>(to, from, args...));
         return rules;
     });
-    effect.sides = {sides.from, sides.to};
-    return effect;
 }
 
 constexpr FaultWords kOneWayCutWords{"cut {$1} -> {$2}", "network partition",

@@ -146,7 +146,7 @@ TEST_F(Faults, a_message_is_picked_by_its_api_its_side_and_its_number) {
                               .to = {"producer-1"},
                               .nth = 3,
                               .fate = fault::Message::Fate::kDrop};
-    EXPECT_EQ(with(drop).what, "drop number 3 of the next Produce response to producer-1");
+    EXPECT_EQ(with(drop).what, "drop the 3rd Produce response to producer-1");
     EXPECT_EQ(run_.count("frame_dropped"), 1u);
 
     const fault::Message delay{

@@ -77,8 +77,7 @@ TEST(TransactionFaults, strike_the_messages_of_a_transactional_id) {
     const Recorded run = record(plan);
 
     EXPECT_TRUE(run.result.errors.empty());
-    EXPECT_EQ(run.texts("fault_began", "what").at(0),
-              "drop number 2 of the next EndTxn response of payments-2");
+    EXPECT_EQ(run.texts("fault_began", "what").at(0), "drop the 2nd EndTxn response of payments-2");
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 

@@ -166,7 +166,11 @@ void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
 void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome) {
     ++result_.replayed;
     add_violations(result_, outcome);
-    ++result_.corpus[std::string(to_string(corpus_status_of(corpus_entry, outcome)))];
+    const std::string status(to_string(corpus_status_of(corpus_entry, outcome)));
+    ++result_.corpus[status];
+    // Runs end in any order, so the first path decides.
+    std::string& example = result_.corpus_examples[status];
+    if (example.empty() || corpus_entry.path < example) example = corpus_entry.path;
     if (outcome.failures.empty()) return;
     const auto recorded =
         std::ranges::find(outcome.failures, corpus_entry.failure.signature, &Failure::signature);

@@ -196,9 +196,11 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands, 
     if (demands.has_cases && !result.systematic)
         return {ExitCode::kUndecided, "the search could not start"};
     for (const CorpusStatus each : {CorpusStatus::kStale, CorpusStatus::kUndecided}) {
-        if (result.corpus.contains(std::string(to_string(each))))
-            return {ExitCode::kUndecided,
-                    fmt::format("a plan of the corpus is {}", to_string(each))};
+        const std::string status(to_string(each));
+        if (!result.corpus.contains(status)) continue;
+        const std::string* path = sim::lookup(result.corpus_examples, status);
+        return {ExitCode::kUndecided,
+                fmt::format("a plan of the corpus is {}{}", status, path ? ": " + *path : "")};
     }
     const std::string why = why_untested(result, demands.all_parts);
     return {why.empty() ? ExitCode::kHeld : ExitCode::kUndecided, why};

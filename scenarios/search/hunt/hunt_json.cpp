@@ -59,6 +59,7 @@ static void members(JsonMembers& json, FailureKind& kind) {
 static void members(JsonMembers& json, SessionCounts& sessions) {
     json.optional("app_unchecked", sessions.is_app_unchecked, sessions.is_app_unchecked);
     json.optional("gap", sessions.gap, !sessions.gap.empty());
+    json.optional("cpu_ns", sessions.cpu_ns, !sessions.cpu_ns.empty());
     for (const auto& [name, set] :
          {std::pair("unchecked", &sessions.unchecked), {"notes", &sessions.notes}}) {
         std::vector<std::string> list(set->begin(), set->end());
@@ -154,6 +155,7 @@ static void members(JsonMembers& json, HuntResult& result) {
     json.optional("examples", result.examples);
     json.optional("violations", result.violations);
     json.required("corpus", result.corpus);
+    json.optional("corpus_examples", result.corpus_examples, !result.corpus_examples.empty());
     json.required("probes", result.probes);
     json.hash("trace_hash", result.trace_hash);
     json.required("events", result.events);

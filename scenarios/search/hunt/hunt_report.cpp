@@ -1,4 +1,5 @@
 #include "scenarios/search/hunt/hunt_report.h"
+#include "scenarios/serve/app/cost_words.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -467,6 +468,8 @@ private:
         for (const std::string& each : sessions.unchecked)
             document_.paragraph(as_sentence("Not checked: " + each));
         for (const std::string& each : sessions.notes) document_.paragraph(as_sentence(each));
+        if (!sessions.cpu_ns.empty())
+            document_.paragraph(as_sentence(serve::cpu_shares_in_words(sessions.cpu_ns)));
     }
 
     void add_races() {

@@ -23,6 +23,7 @@ std::string cpu_shares_in_words(const std::map<std::string, std::int64_t>& cpu_n
     constexpr std::int64_t kLeastPercent = 3;
     std::int64_t total = 0;
     for (const auto& [name, ns] : cpu_ns) total += ns;
+    total = std::max<std::int64_t>(total, 1);
     std::vector<std::pair<std::int64_t, std::string>> shares;
     for (const auto& [name, ns] : cpu_ns) shares.emplace_back((ns * 100 + total / 2) / total, name);
     std::ranges::sort(shares, std::greater());

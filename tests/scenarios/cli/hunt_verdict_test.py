@@ -262,9 +262,9 @@ class SavedFailures(Hunts):
         again = "--runs=1", "--no-shrink", "--corpus=out/hunt/corpus", "--new-to=new"
         self.hunt(VIOLATED, *again, "--set=topic.0.config.retention.ms=100000000")
         self.hunt(HELD, *again, ACKS_ALL)
-        self.assertIn("corpus is stale", self.hunt(
+        self.assertRegex(self.hunt(
             UNDECIDED, *again, ACKS_ALL, "--set=cluster.brokers=2", "--set=fault.0.crash=broker-2",
-            "--set=topic.0.assignment=[[1, 2]]"))
+            "--set=topic.0.assignment=[[1, 2]]"), r"corpus is stale:\s+out/hunt/corpus/\S+\.toml")
 
     def test_a_saved_fault_has_the_present_settings_and_stays_if_the_scenario_drops_it(self):
         self.write_without_expectations("poison_crash_loop")

@@ -89,17 +89,27 @@ class AppHuntTest(ServeTest):
         self.assertRegex(done.stdout, r"1 session with random faults(?s:.*)had an effect")
         self.assertEqual(result["systematic"]["tried"], 0)
 
-    def test_a_session_that_the_budget_cuts_off_is_reported_and_kept(self):
+    def test_a_session_that_takes_most_of_the_budget_is_reported_and_kept(self):
         # The program hangs in every session but the first.
         script = f'"$@"; mkdir {self.folder}/first || exec sleep 1h'
-        arguments = self.arguments("at-least-once", "--runs", "1", "--budget", "10s", "--",
+        arguments = self.arguments("at-least-once", "--runs", "1", "--budget", "20s", "--",
                                    "sh", "-c", script, "sh", *SENDER, *"ab")
         done = assize(*arguments)
-        if "did not end in time" in done.stderr or " 0 sessions" in done.stdout:
-            self.skipTest("the machine is too slow to start a second session within the budget")
+        if "did not end in time" in done.stderr or "0 of " in done.stdout.partition("\n")[0]:
+            self.skipTest("the machine is too slow to run a second session within the budget")
         self.assertRegex(done.stdout, r"1 session \(.*\): the session was cut off")
         (plan,) = re.findall(r"Example:  assize serve (\S+)", done.stdout)
         self.assertTrue(Path(plan).exists())
+
+    def test_a_session_that_only_the_end_of_the_budget_cuts_off_leaves_its_case_untried(self):
+        # The first session takes 3 s, so a later one may take longer than the whole budget.
+        script = f'"$@"; mkdir {self.folder}/first && exec sleep 3; exec sleep 1h'
+        done = assize(*self.arguments("at-least-once", "--runs", "1", "--budget", "12s", "--",
+                                      "sh", "-c", script, "sh", *SENDER, *"ab"))
+        if "did not end in time" in done.stderr:
+            self.skipTest("the machine is too slow for the first session")
+        result = json.loads((self.folder / "out/hunt.json").read_text())
+        self.assertEqual((done.returncode, result["runs"], result["open"]), (4, 0, {}))
 
     def test_a_fault_can_wait_for_the_previous_fault(self):
         faults = """

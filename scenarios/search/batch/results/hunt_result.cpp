@@ -147,6 +147,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.endings, part.endings);
     for (const auto& [scenario, code] : part.best_exit_codes) add_exit_code(into, scenario, code);
     add_counts(into.corpus, part.corpus);
+    into.corpus_examples.insert(part.corpus_examples.begin(), part.corpus_examples.end());
     add_counts(into.violations, part.violations);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {
@@ -178,6 +179,7 @@ void merge(HuntResult& into, const HuntResult& part) {
         if (sessions.gap.empty()) sessions.gap = part.sessions->gap;
         sessions.unchecked.insert(part.sessions->unchecked.begin(), part.sessions->unchecked.end());
         sessions.notes.insert(part.sessions->notes.begin(), part.sessions->notes.end());
+        add_counts(sessions.cpu_ns, part.sessions->cpu_ns);
     }
     if (part.systematic && into.systematic) into.systematic->merge(*part.systematic);
     if (!into.systematic) into.systematic = part.systematic;

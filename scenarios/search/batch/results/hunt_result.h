@@ -120,7 +120,8 @@ struct SingleFault {
 struct SessionCounts {
     std::set<std::string> unchecked = {};  // Sentences that say what was not checked.
     std::set<std::string> notes = {};
-    bool is_app_unchecked = false;  // See Verdict::is_app_unchecked.
+    std::map<std::string, std::int64_t> cpu_ns = {};  // Of the sessions of the search, by program.
+    bool is_app_unchecked = false;                    // See Verdict::is_app_unchecked.
     std::string gap = {};  // Says which program no fault has tested, if the hunt needs that.
 };
 
@@ -136,6 +137,8 @@ struct HuntResult {
     std::map<std::string, std::int64_t> endings = {};
     /// Counts the saved failing plans (the corpus) by their result, such as "still fails".
     std::map<std::string, std::int64_t> corpus = {};
+    /// The path of one plan for each result in `corpus`.
+    std::map<std::string, std::string> corpus_examples = {};
     std::map<std::string, std::int64_t> probes = {};  // The number of runs that reached each probe.
     std::string coverage = {};  // The union of Outcome::coverage. It is not in hunt.json.
     /// The inconclusive runs, grouped by how they ended and by the guarantee concerned.

@@ -88,6 +88,7 @@ private:
     void shrink(std::size_t kind, const Outcome& failed);
 
     void start(Job job, Plan plan);
+    std::int64_t slow_session_ns() const;
     SessionRunner::Session session_of(Plan plan) const;
     bool has_to_stop();
     std::int64_t left_ns() const;
@@ -107,8 +108,7 @@ private:
     /// It gets the databases after the setup. See SessionShortcuts::saved_setup.
     const os::PrivateFolder setup_folder_ = os::make_private_folder().value_or(nullptr);
     bool is_setup_trusted_ = true;  // False once a failure has not recurred with the setup.
-    std::map<std::string, std::int64_t> cpu_ns_;  // Of the sessions of the search, by program.
-    Plan starting_;                               // The plan of the last of these jobs.
+    Plan starting_;                 // The plan of the last of these jobs.
     SessionRunner pool_{options_.sessions, hunt_.of_run,
                         [this](std::uint64_t) { return session_of(starting_); }};
     Findings findings_{hunt_};
@@ -208,7 +208,6 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
                         "for each fault: {}",
                         result().kinds[kind].failure.property, tried.held_with_fewer));
     }
-    if (!cpu_ns_.empty()) result().sessions->notes.insert(serve::cpu_shares_in_words(cpu_ns_));
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;
     return std::move(result());
@@ -406,14 +405,19 @@ void ApplicationHunt::on_end_of_search(const Runner::Done& done) {
 void ApplicationHunt::note_costs(const ProgramRun& session) {
     if (!session.summary) return;
     for (const reports::ProgramCost& each : session.summary->stats.programs) {
-        if (cpu_ns_[each.name] == 0 && each.is_restless())
+        std::int64_t& cpu_ns = result().sessions->cpu_ns[each.name];
+        if (cpu_ns == 0 && each.is_restless())
             result().sessions->notes.insert(serve::restless_in_words(each));
-        cpu_ns_[each.name] += each.cpu_ns;
+        cpu_ns += each.cpu_ns;
     }
 }
 
 void ApplicationHunt::add(std::uint64_t job, const Outcome& outcome) {
     const std::shared_ptr<ProgramRun>& session = outcome.program;
+    // A session that only the end of the budget has cut off says nothing, so its case remains.
+    if (cases_ && !jobs_.is_replay(job) && session->was_cut_off && outcome.failures.empty() &&
+        left_ns() <= 0 && session->wall_ns < slow_session_ns())
+        return;
     if (session->summary) {
         const checkers::Verdict& verdict = session->summary->verdict;
         const auto* sent = verdict.find(checkers::Property::kOrderProducer);
@@ -460,11 +464,6 @@ void ApplicationHunt::add_case(std::uint64_t job, Outcome outcome) {
         jobs_.case_of(job) < cases_->all().size())
         outcome.undecided = "the fault of the case had no effect";
     findings_.add_fresh(jobs_.seed(job), outcome);
-    // A case that the end of the budget has cut off must be tried again.
-    const std::uint64_t index = jobs_.case_of(job);
-    if (cases_ && index < cases_->all().size() && session.was_cut_off && left_ns() <= 0 &&
-        outcome.failures.empty())
-        result().systematic->cases[index].effect = {CaseState::kRemains};
 }
 
 void ApplicationHunt::describe(std::size_t kind, const Shrunk& tried) {
@@ -541,6 +540,11 @@ void ApplicationHunt::start(Job job, Plan plan) {
         result().errors.push_back(*pool_.error());
 }
 
+/// Returns the time after which a session counts as too slow for this hunt.
+std::int64_t ApplicationHunt::slow_session_ns() const {
+    return first_ns_ * 4 + budget_seconds_ * kSecondInNs / (is_exact_ ? 6 : 2);
+}
+
 SessionRunner::Session ApplicationHunt::session_of(Plan plan) const {
     // Set a time limit, because an application can make progress forever, for example by sending
     // the same records again and again.
@@ -552,7 +556,7 @@ SessionRunner::Session ApplicationHunt::session_of(Plan plan) const {
     std::int64_t limit_ns = first_ns_ == 0 ? budget_ns : first_ns_ * 4 + waits.nanoseconds();
     // If few sessions run at a time, a slow one must not use up the hunt.
     if (first_ns_ > 0 && (is_exact_ || hunt_.workers <= os::number_of_cores()))
-        limit_ns = std::min(limit_ns, first_ns_ * 4 + budget_ns / (is_exact_ ? 6 : 2));
+        limit_ns = std::min(limit_ns, slow_session_ns());
     // A plan of the corpus may have another input.
     const bool is_comparable =
         plan.producers == first_plan_.producers && plan.app == first_plan_.app;

@@ -48,6 +48,7 @@ public:
     /// Returns the RequestOrigin::copy of a process of the application or of a service. Returns
     /// std::nullopt for any other process.
     std::optional<std::int32_t> copy_of(std::string_view process) const;
+    bool has_requests() const { return request_count_ > 0; }
     /// Returns true if a client has sent a request that belongs to an offset commit.
     bool has_tried_commit() const { return has_tried_commit_; }
     /// Passes the unfinished work of the clients and the health of the cluster to the progress

@@ -120,7 +120,8 @@ struct Demand {
     /// The number of records that a consumer may have received. A send that was written twice
     /// counts twice.
     std::int64_t copies = 0;
-    bool is_certain = true;  // True if the final read found all of these sends.
+    bool is_certain = true;             // True if the final read found all of these sends.
+    std::vector<Item> duplicates = {};  // The copies in the log that repeat an earlier one.
 };
 
 Demand demand_of(Items inputs, const Deadline& deadline) {
@@ -130,15 +131,28 @@ Demand demand_of(Items inputs, const Deadline& deadline) {
     const Item* last = nullptr;
     for (const Item& each : inputs) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
-        if (!may_be_readable(each) || (last && last->event == each.event)) continue;
-        if (const Item* previous = std::exchange(last, &each);
-            previous && deadline.may_be_resent(each, *previous))
+        if (!may_be_readable(each)) continue;
+        const Item* previous = std::exchange(last, &each);
+        if (previous &&
+            (previous->event == each.event || deadline.may_be_resent(each, *previous))) {
+            demand.duplicates.push_back(each);
             continue;
+        }
         demand.sends += 1;
         demand.due += deadline.is_due(each) ? 1 : 0;
         demand.is_certain = demand.is_certain && each.presence == Presence::kPresent;
     }
     return demand;
+}
+
+/// Returns true if an identity occurs twice in the inputs only because of duplicates.
+bool has_unique_identities(Items inputs, const Deadline& deadline) {
+    take_front(inputs, Item::kNoIdentity);
+    while (!inputs.empty()) {
+        if (demand_of(take_front(inputs, inputs.front().identity), deadline).sends > 1)
+            return false;
+    }
+    return true;
 }
 
 class Comparer {
@@ -253,6 +267,8 @@ private:
         const auto shared = shares_.find(identity);
         const Share share = shared == shares_.end() ? Share() : shared->second;
         std::int64_t allowed = demand.copies + share.most;
+        const bool is_passed_on = arrived <= allowed;
+        if (must_remove_duplicates_) allowed -= std::ssize(demand.duplicates);
         if (delivery_.from.empty()) {
             allowed = std::max<std::int64_t>(1, share.most);
             // If the application reported no accepted IDs, assume that each output has one input.
@@ -292,6 +308,7 @@ private:
                  {outputs.begin(), outputs.end()}};
         if (lost > 0) return add_loss(std::move(one), lost);
         sum_.extra_copies += arrived - allowed;
+        if (is_passed_on && !demand.duplicates.empty()) one.duplicate = demand.duplicates.front();
         std::erase_if(one.outputs, [](const Item& each) { return !was_readable(each); });
         CHECKER_ASSERT(one.outputs.size() >= 2, "a repeated input has two outputs");
         auto& first = found_.first_repeated;
@@ -433,6 +450,8 @@ private:
     std::vector<Item> inputs_;
     const std::vector<Item> outputs_;
     const Deadline deadline_;
+    const bool must_remove_duplicates_ = delivery_.reads_topic() && !delivery_.keeps_duplicates &&
+                                         has_unique_identities(inputs_, deadline_);
     std::set<std::string> sources_;         // The input topics that are counted in `shares_`.
     std::map<std::int64_t, Share> shares_;  // By identity.
     Comparison found_{{delivery_.from, delivery_.to, delivery_.group,

@@ -13,6 +13,8 @@ namespace assize::checkers::app {
 struct Case {
     Item input;  // If the application reported no inputs, this is the first output instead.
     std::vector<Item> outputs;
+    /// A second copy of the input, if the copies of the input account for all outputs.
+    std::optional<Item> duplicate = std::nullopt;
 };
 
 /// The result of comparing the inputs of a Delivery with its outputs.
@@ -36,8 +38,9 @@ struct Comparison {
 /// (docs/guides/applications.md#declaring-guarantees).
 ///
 /// Each send that wrote an identity to the input requires one output with that identity, unless a
-/// real producer may have sent its record again after a fault. More outputs are allowed if the
-/// input log has duplicates, up to one output for each copy in that log.
+/// real producer may have sent its record again after a fault. Such a duplicate, or a send that was
+/// written twice, allows a further output only with DeliveryRule::keeps_duplicates, or if the
+/// identities of the input are not unique anyway.
 ///
 /// An input without an output counts as lost only if the output can no longer arrive. That is the
 /// case when the group has committed an offset past the input, or when the application has finished

@@ -98,6 +98,15 @@ void add_steps_of(const AppHistory::Stop& stop, PropertyVerdict& verdict) {
     verdict.witness.push_back({stop.moment.event, ""});
 }
 
+void add_final_read(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,
+                    PropertyVerdict& verdict) {
+    const std::uint32_t partition = traffic.book.find_partition(delivery.topics()[0] + "-0");
+    const state::ReadSpan* span = traffic.book.read_spans().final_of(partition);
+    // Another input with the same identity may have an output.
+    if (span && !sim::find_by(lost.outputs, Presence::kPresent, &Item::presence))
+        verdict.witness.push_back({span->final_read, "it is in no partition"});
+}
+
 void name_listings(const DeliveryRule& delivery, const AppHistory& history,
                    PropertyVerdict& verdict) {
     for (const auto& [number, command] :
@@ -153,6 +162,7 @@ std::string tell_listed_loss(const Case& lost, const DeliveryRule& delivery, con
         const auto& end = traffic.history.listing(*delivery.to_listing).end;
         verdict.witness.push_back({end->event, "it has no such line"});
     }
+    if (!delivery.to_listing) add_final_read(lost, delivery, traffic, verdict);
     keep_few(verdict.witness);
     return cause;
 }

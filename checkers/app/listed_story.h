@@ -31,5 +31,8 @@ std::string add_disturbances(const AppHistory& history, sim::EventId after, sim:
 /// Lets each step of the witness that is a line of a command, or its end, name that command.
 void name_listings(const DeliveryRule& delivery, const AppHistory& history,
                    PropertyVerdict& verdict);
+/// Adds the final read of the output topic to the witness, unless it has found the lost identity.
+void add_final_read(const Case& lost, const DeliveryRule& delivery, const Traffic& traffic,
+                    PropertyVerdict& verdict);
 
 }  // namespace assize::checkers::app

@@ -1,6 +1,7 @@
 #include "checkers/app/reading_account.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -15,6 +16,9 @@ namespace {
 constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
 /// Kafka Streams commits every 30 s, which is the longest default interval of the usual clients.
 constexpr sim::Duration kOrdinaryCommitPause = sim::Duration::seconds(35);
+/// Clients take turns among their partitions. A client that gets new records of one partition this
+/// often is therefore not too busy to fetch from another partition.
+constexpr std::size_t kTurnsOfNeglect = 10;
 
 std::pair<std::int32_t, std::string> joiner_of(const RequestOrigin& origin) {
     return {origin.copy, origin.copy > 0 ? "" : origin.client};
@@ -31,8 +35,9 @@ void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange&
     reader.origin = origin;
     reader.reads_committed = fetched.reads_committed;
     reader.position = fetched.to;
+    reader.counted.add(origin.socket, {fetched.from, fetched.to});
     if (fetched.from == fetched.to) return;
-    reader.fetched.add(fetched.from, fetched.to);
+    reader.fetched.add({fetched.from, fetched.to});
     if (fetched.after_last_record > 0) reader.after_last_record = fetched.after_last_record;
     if (fetched.from < std::exchange(reader.last_end, fetched.to)) {
         if (reader.went_back == fetched.from) {
@@ -41,7 +46,11 @@ void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange&
             reader.went_back = reader.reached = fetched.from;
         }
     }
-    if (fetched.to > reader.reached) reader.advanced = now;
+    if (fetched.to > reader.reached) {
+        reader.advanced = now;
+        reader.advances.push_back(now.at);
+        if (reader.advances.size() > kTurnsOfNeglect) reader.advances.pop_front();
+    }
     if (fetched.to > reader.highest) progress_.on_progress(now.at, origin.copy);
     reader.reached = std::max(reader.reached, fetched.to);
     reader.highest = std::max(reader.highest, fetched.to);
@@ -51,6 +60,7 @@ void ReadingAccount::on_request(const RequestOrigin& origin, const std::string& 
                                 const std::string& member, sim::Instant now) {
     Group& known = groups_.try_emplace(group, Group{{group}, origin, {now}}).first->second;
     known.origin = origin;
+    known.copies.insert(origin.copy);
     if (!member.empty()) known.members.insert_or_assign(member, origin);
     groups_of_[{origin.copy, origin.client}].insert(group);
 }
@@ -130,7 +140,7 @@ void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& tra
     const auto has_no_records = [&](std::int64_t begin, std::int64_t end) {
         const auto name = partition_of(event);
         if (!name || trace.name(*name).starts_with("__")) return;
-        partitions_[std::string(trace.name(*name))].no_records.add(begin, end);
+        partitions_[std::string(trace.name(*name))].no_records.add({begin, end});
     };
     if (const auto* batch = event.as<model::BatchAppended>()) {
         if (batch->control) has_no_records(batch->base, batch->end);
@@ -150,7 +160,7 @@ void ReadingAccount::on_polled(const ObservedCluster& cluster, sim::Instant now)
         for (const PartitionStatus& each : topic.partitions) {
             if (each.log_start <= model::Offset(0)) continue;
             partitions_[fmt::format("{}-{}", topic.name, each.index)].no_records.add(
-                0, each.log_start->value());
+                {0, each.log_start->value()});
         }
     }
     for (const auto& [copy, writes] : transactional_writes_) {
@@ -162,8 +172,9 @@ void ReadingAccount::on_polled(const ObservedCluster& cluster, sim::Instant now)
         if (!group) continue;
         for (const GroupOffset& each : status.offsets) {
             const std::int64_t offset = each.committed.value();
-            if (std::exchange(group->summary.committed[to_string(each.partition)], offset) < offset)
-                group->advanced = {now};
+            const std::string partition = to_string(each.partition);
+            if (std::exchange(group->summary.committed[partition], offset) < offset)
+                group->advanced = group->moved[partition] = {now};
         }
     }
 }
@@ -175,21 +186,28 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
     std::int64_t from = std::min(std::exchange(committed->second, offset), model::kLargestOffset);
     // A commit beyond all possible offsets still skips records, so limit it instead of ignoring it.
     offset = std::min(offset, model::kLargestOffset);
+    if (from != offset) group.moved[partition] = now;
     if (by == CommitBy::kOthers) return;
+    // In a group without members, an admin client may have made the commit.
+    if (group.summary.max_members > 0) {
+        PassedOffsets& passed = partitions_[partition].passed[group.summary.group];
+        if (is_first) passed.first_commit = offset;
+        passed.after_first.add({from, offset});
+    }
     if (is_first) {
         for (const Reader* reader : readers_of(group, partition)) {
-            const auto& ranges = reader->fetched.ranges();
+            const auto& ranges = reader->fetched.ends();
             if (!ranges.empty()) from = std::min(from, ranges.begin()->first);
         }
-        OffsetRanges before;
-        before.add(0, from);
+        sim::Ranges before;
+        before.add({0, from});
         group.summary.before_start += before.without(partitions_[partition].no_records).count();
     }
     if (offset <= from) return;
-    OffsetRanges offsets;
-    offsets.add(from, offset);
+    sim::Ranges offsets;
+    offsets.add({from, offset});
     offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
-    for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
+    for (const auto& [begin, end] : offsets.ends()) group.unfetched[partition].add({begin, end});
 
     // If an application instance writes in transactions, it should also commit its offsets in these
     // transactions. Count the commits that it makes outside of them. Do not count a consumer that
@@ -208,7 +226,7 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
 }
 
 /// Returns the readers of a partition that may belong to the group. A Fetch request names no group,
-/// so this includes every client that is not known to belong to another group.
+/// so this includes every client of the group's programs that is not known to be in another group.
 std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
     const Group& group, const std::string& partition) const {
     std::vector<const Reader*> readers;
@@ -216,14 +234,15 @@ std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
     if (found == partitions_.end()) return readers;
     for (const auto& [client, reader] : found->second.readers) {
         const auto named = groups_of_.find(client);
-        if (named != groups_of_.end() && !named->second.contains(group.summary.group)) continue;
-        readers.push_back(&reader);
+        if (named == groups_of_.end() ? group.copies.contains(client.first)
+                                      : named->second.contains(group.summary.group))
+            readers.push_back(&reader);
     }
     return readers;
 }
 
-OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& partition,
-                                         OffsetRanges offsets) const {
+sim::Ranges ReadingAccount::not_fetched(const Group& group, const std::string& partition,
+                                        sim::Ranges offsets) const {
     for (const Reader* reader : readers_of(group, partition)) {
         offsets = offsets.without(reader->fetched);
     }
@@ -284,7 +303,7 @@ void ReadingAccount::measure_commit_pause(Group& group, const GroupStatus& statu
     const auto has_uncommitted = [&](const model::TopicPartition& partition) {
         const std::string name = to_string(partition);
         return std::ranges::any_of(readers_of(group, name), [&](const Reader* reader) {
-            const auto& fetched = reader->fetched.ranges();
+            const auto& fetched = reader->fetched.ends();
             if (fetched.empty() || !group.joiners.contains(joiner_of(reader->origin))) return false;
             const auto from = sim::value_or(group.summary.committed, name, fetched.begin()->first);
             return from < reader->after_last_record;
@@ -302,8 +321,8 @@ void ReadingAccount::measure_commit_pause(Group& group, const GroupStatus& statu
 
 bool ReadingAccount::has_records(const std::string& partition, std::int64_t from,
                                  std::int64_t end) const {
-    OffsetRanges offsets;
-    offsets.add(from, end);
+    sim::Ranges offsets;
+    offsets.add({from, end});
     const auto known = partitions_.find(partition);
     return (known == partitions_.end() ? offsets : offsets.without(known->second.no_records))
                .count() > 0;
@@ -408,16 +427,43 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
         }
         const auto all = partitions_in(cluster.topics, assigned.topic);
         const auto index = static_cast<std::size_t>(assigned.partition);
-        if (position < 0 || index >= all.size() || !work.what.empty()) continue;
+        if (position < 0 || index >= all.size()) continue;
         const auto end =
             reads_committed ? all[index].last_stable_offset : all[index].high_watermark;
         if (!end || !has_records(name, position, end->value())) continue;
+        const std::optional<Moment> neglected = neglected_since(group, member, name);
+        if (!work.what.empty() && !neglected) continue;
         work.what = fmt::format("owns {} in group {}, and does not fetch the records from {} to {}",
                                 name, id, position, end->value() - 1);
         const Partition* partition = sim::lookup(partitions_, name);
         work.is_certain = !partition || !partition->has_unknown_markers;
+        if (!neglected) continue;
+        work.key += " " + name;
+        work.advanced = *neglected;
+        break;
     }
     return work.what.empty() ? std::nullopt : std::optional(std::move(work));
+}
+
+/// Returns the member's last step in a partition, if it has kept fetching from another one since.
+std::optional<Moment> ReadingAccount::neglected_since(const Group& group,
+                                                      const MemberStatus& member,
+                                                      const std::string& partition) const {
+    const RequestOrigin& origin = group.members.find(member.id)->second;
+    const auto reader_of = [&](const std::string& name) {
+        const Partition* known = sim::lookup(partitions_, name);
+        return known ? sim::lookup(known->readers, Client(origin.copy, origin.client)) : nullptr;
+    };
+    Moment last = sim::value_or(group.moved, partition, {});
+    if (const Reader* own = reader_of(partition); own && own->advanced.at > last.at)
+        last = own->advanced;
+    const auto has_had_turns = [&](const model::TopicPartition& other) {
+        const Reader* reader = reader_of(to_string(other));
+        return reader && reader->advances.size() == kTurnsOfNeglect &&
+               reader->advances.front() > last.at;
+    };
+    return std::ranges::any_of(member.assignment, has_had_turns) ? std::optional(last)
+                                                                 : std::nullopt;
 }
 
 // --- Results.
@@ -437,10 +483,10 @@ std::vector<ClientWarning> ReadingAccount::warnings() const {
         std::int64_t records = 0;
         std::string first;
         for (const auto& [partition, passed] : group.unfetched) {
-            const OffsetRanges never = not_fetched(group, partition, passed);
+            const sim::Ranges never = not_fetched(group, partition, passed);
             records += never.count();
             if (!first.empty() || records == 0) continue;
-            first = fmt::format("{}@{}", partition, never.ranges().begin()->first);
+            first = fmt::format("{}@{}", partition, never.ends().begin()->first);
         }
         if (records > 0) {
             all.push_back({"commit_unfetched", name, records,
@@ -465,6 +511,7 @@ std::vector<ClientWarning> ReadingAccount::warnings() const {
                                    "positions, as Flink does",
                                    name)});
     }
+    add_skips_of_shared_ids(all);
     // Warn about records before the offset at which a group started. These records do not count as
     // skipped, because the user may want the group to start at the end of the log.
     for (const auto& [name, group] : groups_) {
@@ -476,6 +523,39 @@ std::vector<ClientWarning> ReadingAccount::warnings() const {
                                    name, records, records == 1 ? "" : "s")});
     }
     return all;
+}
+
+void ReadingAccount::add_skips_of_shared_ids(std::vector<ClientWarning>& warnings) const {
+    std::set<std::set<std::string>> shared;
+    for (const auto& [client, names] : groups_of_) {
+        if (names.size() > 1) shared.insert(names);
+    }
+    for (const auto& [name, partition] : partitions_) {
+        for (const std::set<std::string>& all : shared) {
+            std::vector<std::string> names;
+            std::vector<const PassedOffsets*> passed;
+            std::vector<const CountedFetches*> fetches;
+            for (const auto& [group, offsets] : partition.passed) {
+                if (!all.contains(group)) continue;
+                names.push_back(group);
+                passed.push_back(&offsets);
+                for (const Reader* reader : readers_of(groups_.at(group), name)) {
+                    if (!sim::contains(fetches, &reader->counted))
+                        fetches.push_back(&reader->counted);
+                }
+            }
+            const auto missed = fetched_too_rarely(passed, fetches).without(partition.no_records);
+            const std::int64_t records = missed.count();
+            if (records == 0) continue;
+            const std::string who = fmt::format("{}", fmt::join(names, " or "));
+            const std::string text = fmt::format(
+                "group {} committed offsets past {} record{} that it never fetched, from {}@{} on. "
+                "Give each group its own client.id to see which one",
+                who, records, records == 1 ? "" : "s", name, missed.ends().begin()->first);
+            if (!sim::find_by(warnings, text, &ClientWarning::text))
+                warnings.push_back({"commit_unfetched", who, records, text});
+        }
+    }
 }
 
 }  // namespace assize::checkers::app

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -12,9 +13,10 @@
 #include "checkers/app/client_progress.h"
 #include "checkers/app/client_request.h"
 #include "checkers/app/observed_cluster.h"
-#include "checkers/app/offset_ranges.h"
+#include "checkers/app/shared_reads.h"
 #include "checkers/core/clients_summary.h"
 #include "sim/containers.h"
+#include "sim/ranges.h"
 
 namespace assize::checkers::app {
 
@@ -63,7 +65,7 @@ private:
     struct Reader {
         RequestOrigin origin;
         bool reads_committed = false;
-        OffsetRanges fetched = {};
+        sim::Ranges fetched = {};
         std::int64_t position = 0;
         std::int64_t last_end = 0;  // The end offset of the last response that had records.
         std::int64_t highest = 0;
@@ -76,12 +78,15 @@ private:
         /// Repeated rewinds indicate a loop.
         std::optional<Moment> repeated = {};
         Moment advanced = {};
+        std::deque<sim::Instant> advances = {};  // The times of the latest advances.
+        CountedFetches counted = {};
     };
     struct Partition {
         std::map<Client, Reader> readers;
+        std::map<std::string, PassedOffsets> passed;  // By group.
         /// The offsets at which a consumer may find no record. They hold transaction markers, or
         /// compaction or retention may have removed their records.
-        OffsetRanges no_records;
+        sim::Ranges no_records;
         bool has_unknown_markers = false;  // True if markers may be missing from `no_records`.
     };
     /// A client that has asked to join a group.
@@ -96,10 +101,13 @@ private:
         RequestOrigin origin;  // The origin of the group's last request.
         Moment advanced;
         std::map<std::string, RequestOrigin, std::less<>> members = {};
+        std::set<std::int32_t> copies = {};  // RequestOrigin::copy of all its requests.
+        /// The last time at which the committed offset of each partition changed.
+        std::map<std::string, Moment> moved = {};
         /// The highest committed offset of each partition.
         std::map<std::string, std::int64_t> highest = {};
         /// The offsets of each partition that were committed but never fetched.
-        std::map<std::string, OffsetRanges> unfetched = {};
+        std::map<std::string, sim::Ranges> unfetched = {};
         /// The offsets that open transactions will commit, keyed by producer id and partition.
         std::map<std::int64_t, std::map<std::string, std::int64_t>> pending = {};
         bool commits_in_transactions = false;
@@ -123,10 +131,13 @@ private:
     void on_commit(Group& group, const std::string& partition, std::int64_t offset, CommitBy by,
                    Moment now);
     std::vector<const Reader*> readers_of(const Group& group, const std::string& partition) const;
-    OffsetRanges not_fetched(const Group& group, const std::string& partition,
-                             OffsetRanges offsets) const;
+    sim::Ranges not_fetched(const Group& group, const std::string& partition,
+                            sim::Ranges offsets) const;
     std::optional<UnfinishedWork> work_of(const Group& group, const MemberStatus& member,
                                           const ObservedCluster& cluster) const;
+    std::optional<Moment> neglected_since(const Group& group, const MemberStatus& member,
+                                          const std::string& partition) const;
+    void add_skips_of_shared_ids(std::vector<ClientWarning>& warnings) const;
     bool has_records(const std::string& partition, std::int64_t from, std::int64_t end) const;
     std::vector<UnfinishedWork> absent_members(Group& group, const GroupStatus& status,
                                                sim::Instant now) const;

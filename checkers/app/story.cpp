@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/chain_story.h"
 #include "checkers/app/client_protocol.h"
 #include "checkers/app/listed_story.h"
 #include "checkers/core/witness.h"
@@ -46,7 +47,7 @@ public:
                             : attempt != case_.outputs.rend() ? why_failed(*attempt)
                             : delivery_.from.empty()          ? why_unsent()
                                                               : why_passed(commit);
-        add_final_read();
+        add_final_read(case_, delivery_, traffic_, verdict_);
         if (const auto breach = breach_behind(case_, delivery_, traffic_)) return tell(*breach);
         keep_few(verdict_.witness);
         const bool is_skipped = !delivery_.from.empty() && fetches_.empty();
@@ -373,14 +374,6 @@ private:
         });
     }
 
-    void add_final_read() {
-        const std::uint32_t partition = book_.find_partition(delivery_.topics()[0] + "-0");
-        const state::ReadSpan* span = book_.read_spans().final_of(partition);
-        // Another input with the same identity may have an output.
-        if (span && !sim::find_by(case_.outputs, Presence::kPresent, &Item::presence))
-            step(span->final_read, "it is in no partition");
-    }
-
     // --- Repetitions.
 
     std::string why_retried(const Item& first, const Item& second) {
@@ -575,6 +568,11 @@ std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traf
     const std::string cause = delivery.has_listing() && !is_in_kafka
                                   ? tell_listed_loss(lost, delivery, traffic, verdict)
                                   : Story(lost, delivery, traffic, verdict).tell_loss();
+    if (!is_in_kafka && delivery.reads_topic() && !delivery.to.empty() && lost.outputs.empty() &&
+        !breach_behind(lost, delivery, traffic)) {
+        if (const auto forwarded = traffic.forwarded_as(lost.input, delivery))
+            return tell_forwarded_loss(lost, *forwarded, traffic, verdict);
+    }
     if (is_in_kafka || is_passed_over(lost, delivery, traffic) ||
         !sim::find_by(lost.outputs, Presence::kPresent, &Item::presence))
         return cause;
@@ -585,8 +583,10 @@ std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traf
 
 std::string tell_repeat(const Case& repeated, const DeliveryRule& delivery, const Traffic& traffic,
                         PropertyVerdict& verdict) {
-    if (delivery.to_listing) return tell_listed_repeat(repeated, delivery, traffic, verdict);
-    return Story(repeated, delivery, traffic, verdict).tell_repeat();
+    const std::string cause = delivery.to_listing
+                                  ? tell_listed_repeat(repeated, delivery, traffic, verdict)
+                                  : Story(repeated, delivery, traffic, verdict).tell_repeat();
+    return repeated.duplicate ? tell_duplicated_input(repeated, delivery, traffic, verdict) : cause;
 }
 
 std::string tell_aborted(const Case& aborted, const DeliveryRule& delivery, const Traffic& traffic,

@@ -334,6 +334,18 @@ std::optional<std::string> Traffic::topic_with_postponed_work(const DeliveryRule
     return std::nullopt;
 }
 
+std::optional<Item> Traffic::forwarded_as(const Item& input, const DeliveryRule& delivery) const {
+    for (const std::string& topic : topics_read()) {
+        if (topic == delivery.from || sim::contains(delivery.topics(), topic)) continue;
+        for (const Item& each : records_in(topic)) {
+            if (each.identity == input.identity && each.presence == Presence::kPresent &&
+                each.event > input.event)
+                return each;
+        }
+    }
+    return std::nullopt;
+}
+
 std::string Traffic::name_of(const Item& item) const {
     if (item.is_listed) return "a line of the command";
     if (item.is_assumed) return "an offset from before the start";

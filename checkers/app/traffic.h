@@ -39,7 +39,8 @@ struct DeliveryRule {
     std::optional<std::int32_t> to_listing = std::nullopt;
     /// The time for which an output can be late or be repeated, if the scenario states it.
     std::optional<sim::Duration> within = std::nullopt;
-    bool ignores_deletes = false;  // True if AppSetup::deletions are no inputs or outputs.
+    bool ignores_deletes = false;   // True if AppSetup::deletions are no inputs or outputs.
+    bool keeps_duplicates = false;  // True if each copy of a duplicated input may have an output.
 
     bool has_listing() const { return from_listing || to_listing; }
     /// Returns true if the inputs are the records of a topic.
@@ -183,6 +184,9 @@ public:
     /// committed all records. It may have postponed work there, as in a retry topic. The
     /// input of the delivery does not count.
     std::optional<std::string> topic_with_postponed_work(const DeliveryRule& delivery) const;
+    /// Returns a later record with the identity of `input` in a topic that a real client reads,
+    /// other than the topics of the delivery. The input may have reached its output through it.
+    std::optional<Item> forwarded_as(const Item& input, const DeliveryRule& delivery) const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;
 

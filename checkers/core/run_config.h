@@ -68,6 +68,13 @@ struct ProducerSetup {
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real
     /// client, because its requests do not show the other settings.
     bool is_real = false;
+    /// A copy of the application, or a service, that has ended transactions of a real producer.
+    struct Program {
+        std::string name;
+        sim::EventId after;  // The last event before the program's first EndTxn request.
+        bool operator==(const Program&) const = default;
+    };
+    std::vector<Program> programs = {};  // A transactional id can move to another program.
 
     bool operator==(const ProducerSetup&) const = default;
 };
@@ -276,6 +283,8 @@ struct RunConfig {
     struct RealCommit {
         std::int64_t offset;
         sim::EventId began, acknowledged;
+        /// If true, `acknowledged` belongs to the EndTxn request, whose markers can come later.
+        bool is_transactional = false;
     };
     /// The last one for each group and partition.
     std::map<std::pair<std::string, std::string>, RealCommit> real_commits = {};

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "reports/about/ranges.h"
 #include "reports/trace/event_log.h"
+#include "sim/ranges.h"
 
 namespace assize::reports {
 
@@ -23,7 +23,7 @@ class ReaderProgress {
 public:
     struct Offsets {
         std::string partition;
-        Ranges::Range range;
+        sim::Ranges::Range range;
     };
 
     /// Must be called for all events in order. They may be spread over several logs.

@@ -153,7 +153,7 @@ void RecordTagger::on_append(const EventLog& log, std::size_t index, Partition& 
 }
 
 void RecordTagger::on_replica(const EventLog& log, std::size_t index, Partition& partition,
-                              Ranges::Range offsets) {
+                              sim::Ranges::Range offsets) {
     using namespace model;
     Replica& replica = partition.replicas[std::string(log.process_of(index))];
     // These events drop or keep all records that the replica had.
@@ -216,7 +216,7 @@ std::uint32_t RecordTagger::entries_of(Partition& partition, std::size_t topic,
 }
 
 std::vector<EventTag> RecordTagger::entries_in(Partition& partition, const Replica& replica,
-                                               Ranges::Range offsets) {
+                                               sim::Ranges::Range offsets) {
     std::vector<EventTag> entries;
     const auto& ranges = replica.held.ranges;
     auto each = std::ranges::upper_bound(ranges, offsets.begin, {}, &HeldOffsets::Range::end);

@@ -64,13 +64,13 @@ private:
     void on_seen(Partition& partition, std::int64_t offset, const EventTag& send);
     void on_append(const EventLog& log, std::size_t index, Partition& partition);
     void on_replica(const EventLog& log, std::size_t index, Partition& partition,
-                    Ranges::Range offsets);
+                    sim::Ranges::Range offsets);
     void on_process(const EventLog& log, std::size_t index);
 
     Partition& partition_named(std::string_view name);
     std::uint32_t entries_of(Partition& partition, std::size_t topic, std::int64_t epoch);
     std::vector<EventTag> entries_in(Partition& partition, const Replica& replica,
-                                     Ranges::Range offsets);
+                                     sim::Ranges::Range offsets);
     void tag(const std::vector<EventTag>& tags);
     void write(Partition& partition, std::size_t topic, const HeldOffsets::Range& range);
     void join(const EventTag& send, const EventTag& entry);

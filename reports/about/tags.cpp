@@ -17,7 +17,7 @@ bool has_numbers(std::string_view name) {
 
 }  // namespace
 
-EventTag TagLink::target_of(Ranges::Range part) const {
+EventTag TagLink::target_of(sim::Ranges::Range part) const {
     if (!is_pairwise()) return to;
     return {to.name, to.begin + part.begin - from.begin, to.begin + part.end - from.begin};
 }
@@ -101,7 +101,7 @@ std::optional<NumberedName> split_numbered_name(std::string_view text) {
 }
 
 bool touches(const TagSet& set, const EventTag& tag) {
-    const Ranges* ranges = sim::lookup(set, tag.name);
+    const sim::Ranges* ranges = sim::lookup(set, tag.name);
     return ranges && ranges->touches(tag.range());
 }
 

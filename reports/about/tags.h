@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/about/ranges.h"
 #include "sim/cached_map.h"
+#include "sim/ranges.h"
 
 namespace assize::reports {
 
@@ -26,7 +26,7 @@ struct EventTag {
         return {name, number, number + 1};
     }
     static EventTag all(std::uint32_t name) { return {name, 0, kEndOfAll}; }
-    Ranges::Range range() const { return {begin, end}; }
+    sim::Ranges::Range range() const { return {begin, end}; }
 };
 
 /// Says that the events of `to` also belong to `from`. If both have the same number of things, each
@@ -37,11 +37,11 @@ struct TagLink {
 
     bool is_pairwise() const { return from.end - from.begin == to.end - to.begin; }
     /// Returns the things that a part of `from` leads to.
-    EventTag target_of(Ranges::Range part) const;
+    EventTag target_of(sim::Ranges::Range part) const;
 };
 
 /// The things that a reader follows, by the index of their name.
-using TagSet = std::map<std::uint32_t, Ranges>;
+using TagSet = std::map<std::uint32_t, sim::Ranges>;
 
 /// The names of the things of a run, and the links between these things. The report gets this
 /// table as data, and tags.js looks things up in it as parse() and expand() do.
@@ -73,7 +73,7 @@ private:
 /// A text such as "orders-0@41..43", split into the name "orders-0@" and the range [41, 44).
 struct NumberedName {
     std::string_view name;
-    Ranges::Range range;
+    sim::Ranges::Range range;
 };
 /// Returns std::nullopt if the text does not end in "/" or "@" and a number or an ascending range.
 std::optional<NumberedName> split_numbered_name(std::string_view text);

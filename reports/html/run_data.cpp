@@ -59,7 +59,7 @@ Json names_of(const std::map<std::int64_t, std::string>& names) {
 
 /// Returns "always" for a change of a process, a role, a log or a group, and for a failure. The
 /// ordinary events of transactions are main events only for a reader who follows a "transaction".
-/// Those of single records are too many to read.
+/// The events of single records are too many to read.
 std::string_view when_main_event(const EventWords& words) {
     using enum Timeline::MarkKind;
     if (words.weight < Weight::kMiddle) return "";

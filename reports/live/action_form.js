@@ -152,8 +152,9 @@ async function submitActionForm(event) {
   say("");
   showWaiting(true);
   try {
-    await requireTopic(read());
-    await beginFault(read());
+    const fault = read();
+    await requireTopic(fault);
+    await beginFault(fault);
     if (isCurrent()) byId("action").close();
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

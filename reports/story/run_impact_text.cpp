@@ -241,7 +241,7 @@ private:
             const LatencySummary worst =
                 std::ranges::max(impact_.end_to_end, {}, &LatencySummary::p99);
             add(fmt::format("the time from a send to its {} had a median of {} and a p99 of {}{}",
-                            verdict_.clients ? "delivery" : "processing",
+                            verdict_.clients ? "first fetch" : "processing",
                             short_duration(worst.median), short_duration(worst.p99),
                             impact_.end_to_end.size() > 1
                                 ? fmt::format(", for the records that were sent {} the faults",

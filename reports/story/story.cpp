@@ -44,9 +44,11 @@ void add_allowance(Sentences& all, const PropertyVerdict& about, const RunSummar
     const auto refutes = [](const Dependence& each) { return !each.other_reason.empty(); };
     const Dependence* other =
         run.experiments ? sim::find_where(run.experiments->tried, refutes) : nullptr;
+    const std::string allowed =
+        about.name.starts_with("app.") ? "this is allowed: " : "Kafka allows this: ";
     add_sentence(all, other ? fmt::format("this also occurs {}, and then {}", other->what,
                                           other->other_reason)
-                            : "Kafka allows this: " + about.reason);
+                            : allowed + about.reason);
 }
 
 void add_split_keys(Sentences& all, const checkers::SplitKeys& split) {

@@ -135,16 +135,18 @@ std::string real_group_in_words(const checkers::RealGroup& group) {
 
 SummaryText in_words(const checkers::DeliverySummary& summary) {
     const bool concerns_group = summary.to.empty();
-    std::string words =
-        fmt::format("{}{} reached {} exactly once{}", count_of(summary.once, "record"),
-                    summary.from.empty() ? "" : " from " + summary.from,
-                    concerns_group ? "group " + summary.group : summary.to,
-                    other_outcomes("record", {{summary.repeated, "duplicated"},
-                                              {summary.lost, concerns_group ? "skipped" : "lost"},
-                                              {summary.behind, "not delivered yet"},
-                                              {summary.unchecked, "not checked"},
-                                              {summary.without_input, "written without an input"},
-                                              {summary.without_identity, "without an identity"}}));
+    std::string words = fmt::format(
+        "{}{} reached {} exactly once{}", count_of(summary.once, "record"),
+        summary.from.empty() ? "" : " from " + summary.from,
+        concerns_group ? "group " + summary.group : summary.to,
+        other_outcomes("record", {{summary.repeated, "duplicated"},
+                                  {summary.lost, concerns_group ? "skipped" : "lost"},
+                                  {summary.behind, "not delivered yet"},
+                                  {summary.unchecked, "not checked"},
+                                  {summary.without_input, "written without an input"}}));
+    if (summary.without_identity > 0)
+        words += fmt::format(". Assize found no identity in {}",
+                             count_of(summary.without_identity, "record"));
     if (summary.extra_copies > summary.repeated)
         words += fmt::format(". There are {} extra copies", grouped(summary.extra_copies));
     if (summary.lost_by_cluster > 0)

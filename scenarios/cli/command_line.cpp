@@ -92,7 +92,7 @@ void add_common_options(CLI::App& line, CommonOptions& common) {
         ->type_name("PATH")
         ->allow_extra_args(false);
     line.add_option("--allow-jars", permissions().jars,
-                    "Let scenarios and plans execute the Kafka in this folder")
+                    "Let scenarios and plans execute the Kafka or the plugins in this folder")
         ->type_name("FOLDER")
         ->allow_extra_args(false);
     line.add_option("--allow-setting", permissions().settings,

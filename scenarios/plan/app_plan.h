@@ -50,6 +50,7 @@ struct DeliveryPlan {
     std::optional<sim::Duration> within = std::nullopt;
     /// True if tombstones and the delete events of change data capture are no inputs or outputs.
     bool ignores_deletes = false;
+    bool keeps_duplicates = false;  // True if each copy of a duplicated input may have an output.
     bool operator==(const DeliveryPlan&) const = default;
 };
 

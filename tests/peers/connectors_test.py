@@ -63,7 +63,7 @@ class Connectors(ServeTest):
         self.fetch(EXAMPLES / "outbox")
         unknown = self.with_settings("outbox.json", connector_class="org.example.Missing")
         self.assertRegex(self.run_assize(69, "serve", unknown),
-                         "changed.json: .*org.example.Missing.*check 'plugins'")
+                         "changed.json: .*org.example.Missing.*check connector.class")
 
     def test_the_sink_agrees_with_its_topic_only_if_its_failed_task_is_restarted(self):
         self.fetch(EXAMPLES / "jdbc_sink")

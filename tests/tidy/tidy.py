@@ -22,9 +22,9 @@ import events
 
 # Functions without state or knowledge of the simulation, for all libraries.
 STATELESS_HEADERS = ["sim/cached_map.h", "sim/containers.h", "sim/enum_names.h",
-                     "sim/non_copyable.h", "sim/numbers.h", "sim/quoting.h", "sim/result.h",
-                     "sim/running_hash.h", "sim/sentence.h", "sim/spelling.h", "sim/stable_sort.h",
-                     "sim/unicode.h"]
+                     "sim/non_copyable.h", "sim/numbers.h", "sim/quoting.h", "sim/ranges.h",
+                     "sim/result.h", "sim/running_hash.h", "sim/sentence.h", "sim/spelling.h",
+                     "sim/stable_sort.h", "sim/unicode.h"]
 # The types of the events in a trace.
 EVENT_TYPES = ["model/events.h", "model/events/names.h", "sim/events.h", "sim/disk/events.h",
                "sim/network/events.h", "model/events/members.h", "sim/event_members.h",

@@ -95,7 +95,7 @@ sim::Instant start_of_send(const state::Send& send, const OutageEvidence& eviden
 
 /// Returns the time until which a producer waited for the end of a transaction. A real producer
 /// has no event for a result that it never gets, and its process outlives the program. It waits no
-/// more once a program has ended, or once it ends a later transaction.
+/// more once that program has ended, or once it ends a later transaction.
 sim::Instant end_of_ending(const OutageEvidence& evidence, const std::string& producer,
                            std::uint32_t number) {
     const auto& all = evidence.run.ledger().transactions().all();
@@ -108,7 +108,11 @@ sim::Instant end_of_ending(const OutageEvidence& evidence, const std::string& pr
                each.end_began > own.end_began;
     });
     const RunTimes& times = evidence.times;
-    return std::min({end, times.death_of_any_program(times.of(own.end_began)),
+    std::string_view program;
+    for (const ProducerSetup::Program& each : setup->programs) {
+        if (each.after < own.end_began) program = each.name;
+    }
+    return std::min({end, times.death_of(program, times.of(own.end_began)),
                      next == all.end() ? end : times.of(next->end_began)});
 }
 

@@ -111,16 +111,6 @@ sim::Instant RunTimes::death_of(std::string_view process, sim::Instant from) con
     return next == deaths.end() ? run_.now() : next->at;
 }
 
-sim::Instant RunTimes::death_of_any_program(sim::Instant from) const {
-    sim::Instant first = run_.now();
-    for (const auto& [name, process] : processes_) {
-        const model::ProcessRole role = model::role_of_process(name);
-        if (role == model::ProcessRole::kApplication || role == model::ProcessRole::kService)
-            first = std::min(first, death_of(name, from));
-    }
-    return first;
-}
-
 const RunTimes::Absence* RunTimes::absence_of(std::string_view process, TimeSpan span) const {
     const auto found = processes_.find(process);
     if (found == processes_.end() || found->second.absences.empty()) return nullptr;

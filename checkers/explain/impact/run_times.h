@@ -70,8 +70,6 @@ public:
     /// Returns the first time at or after `from` at which a process ended. Returns the current time
     /// if the process has not ended since then.
     sim::Instant death_of(std::string_view process, sim::Instant from) const;
-    /// Like death_of(), for the first of all copies and services of an application.
-    sim::Instant death_of_any_program(sim::Instant from) const;
     /// Returns the absence of the process that overlaps `span` most. Returns null if the process
     /// ran during the whole span.
     const Absence* absence_of(std::string_view process, TimeSpan span) const;

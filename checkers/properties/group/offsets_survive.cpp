@@ -28,7 +28,8 @@ const CommittedOffset* record_of(const RunConfig::RealCommit& commit,
         std::ranges::upper_bound(written, commit.began, {}, &CommittedOffset::written);
     const auto found =
         std::ranges::find(since, written.end(), commit.offset, &CommittedOffset::offset);
-    return found != written.end() && found->written <= commit.acknowledged ? &*found : nullptr;
+    if (found == written.end()) return nullptr;
+    return commit.is_transactional || found->written <= commit.acknowledged ? &*found : nullptr;
 }
 
 /// Checks whether an OffsetFetch response is stale. The response is stale if a newer commit with a
@@ -103,8 +104,11 @@ void OffsetsSurvive::on(const model::CommittedOffsetFetched& payload, const sim:
     const std::uint32_t partition = ledger_.find_partition(payload.partition);
     if (group == state::kNoNumber || partition == state::kNoNumber) return;
     const std::pair<std::string, std::string> names(payload.group, payload.partition);
-    const auto missed = missed_by(payload.offset, ledger_.commits().find(group, partition).written,
-                                  sim::lookup(setup_.real_commits, names));
+    const RunConfig::RealCommit* real = sim::lookup(setup_.real_commits, names);
+    // A new coordinator may still wait for the marker, and then returns the earlier offset.
+    if (real && real->is_transactional && !payload.require_stable) real = nullptr;
+    const auto missed =
+        missed_by(payload.offset, ledger_.commits().find(group, partition).written, real);
     if (!missed) return;
     stale_.push_back({.group = std::string(payload.group),
                       .partition = std::string(payload.partition),

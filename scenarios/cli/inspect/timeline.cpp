@@ -256,7 +256,7 @@ ExitCode draw_causes(const TimelineRequest& request, const CommonOptions& common
     return ExitCode::kHeld;
 }
 
-/// Reads the run with the events that the options ask for, and adds those of --about to `options`.
+/// Reads the run with the events that the options ask for. Adds the events of --about to `options`.
 sim::Result<SavedRun, ExitCode> read_for_diagram(const TimelineRequest& request,
                                                  reports::TimelineOptions& options) {
     const auto read = [&]() -> sim::Result<SavedRun, ExitCode> {

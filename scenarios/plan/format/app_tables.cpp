@@ -190,6 +190,9 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
         field<&D::ignores_deletes, FlagCodec>(
             "ignore_deletes",
             "tombstones and the delete events of change data capture do not count; default: false"),
+        field<&D::keeps_duplicates, FlagCodec>(
+            "keep_duplicates",
+            "if a producer has written an input twice, it may have two outputs; default: false"),
     };
 }
 

@@ -159,7 +159,8 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
              .from_listing = listing_of(*plan_, each.from_command),
              .to_listing = listing_of(*plan_, each.to_command),
              .within = each.within,
-             .ignores_deletes = each.ignores_deletes});
+             .ignores_deletes = each.ignores_deletes,
+             .keeps_duplicates = each.keeps_duplicates});
     }
 }
 

@@ -33,6 +33,7 @@ struct ServedListener {
     /// broker trusts it too.
     std::optional<std::vector<std::string>> tls_issuers = std::nullopt;
     bool listens = true;
+    bool is_simulated_zookeeper = false;
 };
 
 /// An action to perform on a real client's socket: send bytes, close it, or reset it.

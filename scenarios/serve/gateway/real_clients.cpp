@@ -64,7 +64,10 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
         }
     }
     for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
-        listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});
+        listeners.push_back({.broker = std::nullopt,
+                             .address = address,
+                             .request_bytes_max = model::zookeeper::kFrameBytesMax,
+                             .is_simulated_zookeeper = !world.plan().on});
     }
     real::TopicNames names;
     if (const auto* image = world.cluster().image()) {
@@ -444,7 +447,7 @@ void RealClients::report(RunResult& result) const {
     }
     result.errors.insert(result.errors.end(), evidence_->errors().begin(),
                          evidence_->errors().end());
-    if (requests() == 0 && recorder_->producers().empty() &&
+    if (requests() == 0 && !recorder_->activity().has_requests() &&
         world_->plan().real_clients != RealClientsRole::kBeside)
         result.notes.emplace_back("no client sent a request to a broker");
     if (gateway_->dropped() == 0) return;

@@ -16,10 +16,10 @@ namespace assize::scenarios::serve {
 
 using checkers::app::FetchedRange;
 
-/// Represents all real consumers that have the same client id and isolation level. The records in a
-/// Fetch response count as delivered, except for the records that a correct client drops. If a
-/// fetch does not continue where the previous fetch ended, it counts as a new assignment. The
-/// protocol does not show whether such a jump was a seek or a mistake.
+/// Represents all real consumers of one program that have the same client id and isolation level.
+/// The records in a Fetch response count as delivered, except for the records that a correct client
+/// drops. If a fetch does not continue where the previous fetch ended, it counts as a new
+/// assignment. The protocol does not show whether such a jump was a seek or a mistake.
 class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.

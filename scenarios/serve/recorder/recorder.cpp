@@ -7,7 +7,6 @@
 #include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/list_offsets.h"
 #include "model/wire/messages/metadata.h"
-#include "model/wire/messages/offset_commit.h"
 #include "scenarios/run/target/external_clients.h"
 #include "scenarios/serve/recorder/admin_requests.h"
 #include "sim/simulation.h"
@@ -22,16 +21,6 @@ constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
 /// The first API versions that use transaction version 2 (KIP-890).
 constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;
 constexpr std::int16_t kFirstProduceOfVersion2 = 12;
-
-/// Calls `visit` with the name and the entry of each partition in an OffsetCommit message.
-void for_each_commit(const auto& message, const real::TopicNames& topics, auto visit) {
-    if (!message) return;
-    for (const auto& topic : message->topics) {
-        const std::string name = topics.of(topic.name, topic.topic_id);
-        for (const auto& each : topic.partitions)
-            visit(name + "-" + std::to_string(each.partition_index), each);
-    }
-}
 
 }  // namespace
 
@@ -98,11 +87,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
         processes_.on_software(header->client_id.value_or(""), *hello);
     on_fetch(exchange, sent);
     on_end_txn(exchange, sent);
-    exchange.began = sim::EventId(trace_.size());
-    for_each_commit(sent.as<wire::OffsetCommitRequest>(), topics_,
-                    [&](const std::string& partition, const auto& each) {
-                        exchange.offsets[partition] = each.committed_offset;
-                    });
+    exchange.commit = commits_.on_request(sent, sim::EventId(trace_.size()));
     exchange.admin_begin = setup_.admin_requests.size();
     for (checkers::AdminRequest& each : admin_requests_in(sent, topics_))
         setup_.admin_requests.emplace_back(std::move(each)).began = simulation_.now();
@@ -198,7 +183,11 @@ void Recorder::on_fetch(Exchange& exchange, const real::RequestFrame& frame) {
     if (request->min_bytes > 1)
         activity_.progress().allow_delay(sim::Duration::milliseconds(request->max_wait_ms));
     const bool reads_committed = request->isolation_level == 1;
-    ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
+    // The copies of the application are one program, whose partitions move among them.
+    std::string service = exchange.program ? exchange.program->name() : "";
+    if (model::role_of_process(service) != model::ProcessRole::kService) service.clear();
+    ObservedConsumer*& known =
+        consumer_of_[{exchange.client.process().name(), service, reads_committed}];
     if (!known) {
         const sim::Incarnation incarnation =
             processes_.add_consumer(exchange.header->client_id.value_or(""));
@@ -236,6 +225,11 @@ void Recorder::on_end_txn(Exchange& exchange, const real::RequestFrame& frame) {
     if (found == producer_of_.end() || !found->second) return;
     ObservedProducer& producer = *found->second;
     exchange.client = producer.incarnation();
+    auto& programs =
+        sim::find_by(setup_.producers, producer.setup().name, &checkers::ProducerSetup::name)
+            ->programs;
+    if (exchange.program && (programs.empty() || programs.back().name != exchange.program->name()))
+        programs.push_back({exchange.program->name(), sim::EventId(trace_.size())});
     if (request->committed) producer.on_commit(request->producer_epoch);
     for (const ObservedBatch* batch : std::exchange(uncommitted_[producer.setup().name], {})) {
         if (request->committed && batch->epoch == model::ProducerEpoch(request->producer_epoch))
@@ -262,7 +256,7 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
             activity_.on_response(exchange.note, real::response_error(*error), simulation_.now());
     }
     on_lookup(exchange, received);
-    on_committed(exchange, received);
+    commits_.on_response(exchange.commit, received, sim::EventId(trace_.size()));
     if (exchange.admin_begin < exchange.admin_end)
         end_admin_requests(exchange,
                            !is_error(received.first_error().value_or(wire::ErrorCode::kNone)));
@@ -281,17 +275,6 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
     } else if (exchange.transactions && received.first_error() == wire::ErrorCode::kNone) {
         exchange.transactions->on_ended(exchange.ending);
     }
-}
-
-void Recorder::on_committed(const Exchange& exchange, const real::ResponseFrame& frame) {
-    const auto note_success = [&](const std::string& partition, const auto& each) {
-        const std::int64_t* offset = sim::lookup(exchange.offsets, partition);
-        if (!offset || is_error(each.error_code)) return;
-        setup_.real_commits.insert_or_assign(
-            {exchange.note.group.value_or(""), partition},
-            checkers::RunConfig::RealCommit{*offset, exchange.began, sim::EventId(trace_.size())});
-    };
-    for_each_commit(frame.as<wire::OffsetCommitResponse>(), topics_, note_success);
 }
 
 /// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.

@@ -18,6 +18,7 @@
 #include "model/wire/messages/produce.h"
 #include "scenarios/plan/gateway_events.h"
 #include "scenarios/serve/recorder/client_processes.h"
+#include "scenarios/serve/recorder/observed_commits.h"
 #include "scenarios/serve/recorder/observed_consumer.h"
 #include "scenarios/serve/recorder/observed_producer.h"
 #include "sim/trace.h"
@@ -49,9 +50,7 @@ struct Exchange {
     ObservedTransactions::Ending ending = {};
     /// The request has added this range to RunConfig::admin_requests.
     std::size_t admin_begin = 0, admin_end = 0;
-    /// The offsets of an OffsetCommit request, by partition.
-    std::map<std::string, std::int64_t> offsets = {};
-    sim::EventId began{0};  // The last event before the request.
+    ObservedCommits::Request commit = {};
 };
 
 /// Turns the frames of real clients into the events that the checkers read: sends, deliveries and
@@ -122,7 +121,6 @@ private:
     void acknowledge(ObservedProducer& producer, const ObservedBatch& batch,
                      std::optional<model::Offset> base);
     void on_end_txn(Exchange& exchange, const real::RequestFrame& frame);
-    void on_committed(const Exchange& exchange, const real::ResponseFrame& frame);
     void on_lookup(const Exchange& exchange, const real::ResponseFrame& frame);
     using Reported = checkers::app::ProtocolHistory::Reported;
     void note(Reported kind, const Exchange& exchange, std::string partition, std::int64_t value);
@@ -133,6 +131,7 @@ private:
     sim::Simulation& simulation_;
     ClientActivity activity_{trace_};
     real::TopicNames topics_;
+    ObservedCommits commits_{setup_, topics_};
     SendList list_;
     std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;
@@ -148,8 +147,8 @@ private:
     /// producers without a producer id. It consists of the client's name and the number of its
     /// application instance.
     std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
-    std::map<std::pair<std::string, bool>, ObservedConsumer*>
-        consumer_of_;  // Keyed by name and isolation level.
+    /// Keyed by the client's name, the name of its service if it has one, and the isolation level.
+    std::map<std::tuple<std::string, std::string, bool>, ObservedConsumer*> consumer_of_;
 };
 
 }  // namespace assize::scenarios::serve

@@ -10,6 +10,7 @@
 #include "model/wire/messages/incremental_alter_configs.h"
 #include "model/wire/messages/sasl_authenticate.h"
 #include "model/wire/messages/sasl_handshake.h"
+#include "model/zookeeper/jute.h"
 #include "scenarios/kafka/traffic/frames.h"
 #include "scenarios/plan/format/overrides.h"
 #include "sim/numbers.h"
@@ -174,6 +175,15 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     wire::Writer writer(encoded_size(rest));
     encode(rest, writer);
     return wire::Bytes(wire::encode_frame(wire::Bytes(writer.take()).text()));
+}
+
+wire::Bytes without_zookeeper_credentials(const wire::Bytes& frame) {
+    using model::zookeeper::OpCode;
+    constexpr std::size_t kHeaderSize = 8;
+    const auto op = model::zookeeper::op_of_request(frame.span());
+    if (!op || op == OpCode::kCreateSession || is_implemented(*op)) return frame;
+    const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
+    return wire::Bytes(wire::encode_frame(content.text().substr(0, kHeaderSize)));
 }
 
 std::string SecretFilter::hide_token(std::string_view token) {

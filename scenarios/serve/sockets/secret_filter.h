@@ -98,4 +98,8 @@ private:
     std::optional<Dialogue> dialogue_;
 };
 
+/// Returns a request to a simulated ZooKeeper server in a form that is safe to record. The server
+/// reads only the header of a request that it does not support, such as a login.
+model::wire::Bytes without_zookeeper_credentials(const model::wire::Bytes& frame);
+
 }  // namespace assize::scenarios::serve

@@ -162,6 +162,8 @@ void Sockets::collect_frames(SocketId id, Client& client, const Gateway& gateway
     while (socket.has_frame() && !client.waits() && (socket.has_ended() || has_room())) {
         model::wire::Bytes frame = socket.take_frame();
         if (client.filter) frame = client.filter->on_request(frame);
+        if (gateway.listeners()[client.port].is_simulated_zookeeper)
+            frame = without_zookeeper_credentials(frame);
         backlog = {backlog.requests + 1, backlog.bytes + frame.size()};
         inputs_.push_back({.kind = Input::Kind::kFrame, .socket = id, .frame = std::move(frame)});
     }

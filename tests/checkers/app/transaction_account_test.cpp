@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "checkers/app/offset_ranges.h"
-
 namespace assize::checkers::app {
 namespace {
 
@@ -39,16 +37,6 @@ TEST(TransactionAccount, the_rejected_commit_of_a_fenced_producer_is_not_that_of
     EXPECT_EQ(outcomes.at("commit_refused").records, 2);
     EXPECT_EQ(outcomes.at("open").records, 4);
     EXPECT_TRUE(account.unfinished("t"));
-}
-
-TEST(OffsetRanges, ranges_that_touch_are_joined_and_a_difference_keeps_the_gaps) {
-    OffsetRanges all, some;
-    all.add(0, 20);
-    for (const std::int64_t begin : {6, 2, 4, 12, 19}) some.add(begin, begin + 2);
-    using Ranges = std::map<std::int64_t, std::int64_t>;
-    EXPECT_EQ(some.ranges(), (Ranges{{2, 8}, {12, 14}, {19, 21}}));
-    EXPECT_EQ(all.without(some).ranges(), (Ranges{{0, 2}, {8, 12}, {14, 19}}));
-    EXPECT_EQ(some.without(all).count(), 1);
 }
 
 }  // namespace

@@ -2,22 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include "reports/about/ranges.h"
 #include "tests/reports/teller.h"
 
 namespace assize::reports {
 namespace {
-
-TEST(Ranges, adding_returns_the_new_parts_and_joins_neighbours) {
-    using Parts = std::vector<Ranges::Range>;
-    Ranges ranges;
-    EXPECT_EQ(ranges.add({2, 4}), (Parts{{2, 4}}));
-    EXPECT_EQ(ranges.add({6, 8}), (Parts{{6, 8}}));
-    EXPECT_EQ(ranges.add({2, 3}), Parts{});
-    EXPECT_FALSE(ranges.touches({4, 6}));
-    EXPECT_EQ(ranges.add({0, 9}), (Parts{{0, 2}, {4, 6}, {8, 9}}));
-    EXPECT_EQ(ranges.within({-5, 50}), (Parts{{0, 9}}));
-}
 
 /// A run in which the sends producer-1/0 and producer-1/1 both get offset 7 of orders-0.
 class OneOffsetTwice : public testing::Test {

@@ -62,6 +62,15 @@ class Activity(ServeTest):
         self.assertRegex(page_of(server), r"STUCK: |1 of 2 real clients was stuck")
         self.assertIn("billing owns input-0 in group billing", progress["summary"])
 
+    def test_a_partition_is_stuck_although_its_owner_keeps_reading_another_one(self):
+        progress = property_of(self.run_cases("neglects_a_partition").stop(1), PROGRESS)
+        self.assertIn("billing owns input-0 in group billing", progress["summary"])
+
+    def test_groups_with_one_client_id_must_each_have_fetched_what_they_commit(self):
+        self.run_cases("shares_client_id_and_reads_all").stop(INTERRUPTED)
+        warning = self.run_cases("shares_client_id_and_jumps").stop(1)["clients"]["warnings"][0]
+        self.assertEqual((warning["group"], warning["records"]), ("audit or billing or late", 4))
+
     def test_only_an_idempotent_producer_that_gives_no_retry_is_stuck(self):
         for sequence, retries, status in (0, False, "violated"), (None, False, "undecided"), \
                                          (0, True, "held"):

@@ -11,7 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 from service_sessions import CONSUMER, FEED, Sessions
-from serving import DEBIAN_PYTHON, assize, property_of, violated
+from serving import DEBIAN_PYTHON, PROGRAMS, assize, property_of, violated
 
 FORWARD = 'handle = lambda value: send("invoices", value)'
 CHAIN = f"""
@@ -25,6 +25,13 @@ service = [{{ name = "mailer", command = "FROM=invoices exec {DEBIAN_PYTHON} mai
 delivery = [{{ from = "invoices", to = "mails", guarantee = "at-least-once", within = "30s" }}]
 """
 MAIL = 'handle = lambda value: send("mails", value)'
+MAIL_ONCE = """
+sent = set()
+def handle(value):
+    if value not in sent:
+        send("mails", value)
+    sent.add(value)
+"""
 COMMIT_FIRST = """
 def handle(value):
     consumer.commit(record, asynchronous=False)
@@ -37,6 +44,39 @@ producer = confluent_kafka.Producer({"bootstrap.servers": os.environ["KAFKA_BOOT
 for key, value in map(json.loads, sys.argv[1:]):
     producer.produce("rows", None if value is None else json.dumps(value), str(key))
 producer.flush()
+"""
+# It waits 20 s for its second commit, and then crashes. A service crashes much earlier.
+COMMITTER = """
+import confluent_kafka, os
+if os.path.exists(marker := os.environ["ASSIZE_APP_DIR"] + "/started"):
+    exit()
+open(marker, "w")
+producer = confluent_kafka.Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"],
+                                     "transactional.id": "rows"})
+producer.init_transactions()
+for _ in range(2):
+    producer.begin_transaction()
+    producer.produce("rows", "x")
+    producer.commit_transaction()
+"""
+HELD_COMMIT = """
+[app]
+until = "exit"
+service = [{ name = "other", command = "exec sleep infinity" }]
+[[fault]]
+message = { api = "EndTxn", side = "response", fate = "hold" }
+when = { request = "EndTxn", nth = 2 }
+for = "21s"
+[[fault]]
+crash = "other"
+when = { request = "EndTxn", nth = 2 }
+then = "1s"
+for = "200ms"
+[[fault]]
+crash = "app"
+when = { request = "EndTxn", nth = 2 }
+then = "20s"
+for = "200ms"
 """
 ROWS = '[[topic]]\nname = "rows"\n'
 MARIADB = """
@@ -98,6 +138,29 @@ class SecondProgram(Systems):
         (self.folder / "mailer.py").write_text(CONSUMER % ("time.sleep(20)\n" + MAIL))
         self.assertEqual(self.consume(0, CHAIN, FORWARD)["deliveries"][0]["once"], 20)
 
+    def test_it_has_its_own_account_although_it_has_the_client_id_of_the_first(self):
+        (self.folder / "mailer.py").write_text(CONSUMER % MAIL)
+        readers = self.consume(0, CHAIN, FORWARD)["readers"]
+        self.assertEqual(sorted((each["kind"], each["reader"], each["topic"]) for each in readers),
+                         [("group", "invoices", "invoices"), ("group", "orders", "orders")])
+
+    def test_its_crash_does_not_end_the_wait_of_the_first_for_a_commit(self):
+        verdict = self.session(0, HELD_COMMIT + ROWS, "--virtual-time", "--", DEBIAN_PYTHON, "-c",
+                               COMMITTER)
+        start, end = verdict["account"]["longest_write_outage"]["span_ms"]
+        self.assertAlmostEqual(end - start, 20_000, delta=1000)
+
+    def test_it_must_remove_the_duplicates_of_the_first_unless_the_delivery_keeps_them(self):
+        crash = '[[fault]]\ncrash = "app"\nfor = "1s"\nwhen = { response = "Produce", nth = 9 }\n'
+        scenario = CHAIN.replace("at-least-once", "exactly-once") + crash
+        (self.folder / "mailer.py").write_text(CONSUMER % MAIL)
+        delivery = self.consume(1, scenario, FORWARD)["deliveries"][0]
+        self.assertEqual((delivery["once"], delivery["repeated"]), (19, 1))
+        self.assertIn("written again at invoices-0@9 after app-1 crashed", delivery["causes"][0])
+        self.consume(0, scenario, FORWARD, "--set", "app.delivery.0.keep_duplicates=true")
+        (self.folder / "mailer.py").write_text(CONSUMER % MAIL_ONCE)
+        self.consume(0, scenario, FORWARD)
+
     def test_its_exit_is_a_step_and_no_topic_is_blamed(self):
         (self.folder / "mailer.py").write_text(CONSUMER % (COMMIT_FIRST % "os._exit(3)"))
         harmless = '[[fault]]\nat = "0s"\npause = "app"\nfor = "10ms"\n'
@@ -111,6 +174,10 @@ class SecondProgram(Systems):
         crash = ('[[fault]]\ncrash = "mailer"\nfor = "1s"\n'
                  'when = { response = "OffsetCommit", by = "mailer", nth = 9 }\n')
         verdict = self.consume(1, CHAIN + crash, FORWARD, "--set", "app.delivery.0.from=orders")
+        self.assertRegex(verdict["deliveries"][0]["causes"][0],
+                         r"did reach invoices-0@\d+, so the reader of invoices may have lost it")
+        verdict = self.consume(1, CHAIN.replace(', invoices = "key"', "") + crash, FORWARD, "--set",
+                               "app.delivery.0.from=orders")
         self.assertIn("service-mailer crashed after the fetch, but that program does not read "
                       "orders", verdict["deliveries"][0]["causes"][0])
 
@@ -120,6 +187,36 @@ class SecondProgram(Systems):
         fault = '[[fault]]\ncrash = "mailer"\nfor = "1s"\nwhen = { request = "InitProducerId" }\n'
         self.consume(65, CHAIN + fault, FORWARD)
         self.assertIn(r"service-mailer had; add by = \"mailer\"", self.done.stdout)
+
+
+class Transactions(Systems):
+    # The second commit is in the second segment of the coordinator's log.
+    COORDINATOR_CRASH = """
+[cluster]
+brokers = 3
+controllers = 1
+timeouts = "short"
+[cluster.config]
+"group.initial.rebalance.delay.ms" = 0
+"offsets.topic.num.partitions" = 1
+"transaction.state.log.num.partitions" = 1
+"log.roll.ms" = 5000
+[phases]
+faults = "20s"
+[[topic]]
+name = "orders"
+[[fault]]
+at = "13s"
+crash = "coordinator(billing)"
+for = "3s"
+"""
+
+    def test_an_offset_that_a_transaction_has_committed_must_survive(self):
+        command = "--virtual-time", "--", DEBIAN_PYTHON, PROGRAMS / "commits_in_transaction.py"
+        self.session(0, self.COORDINATOR_CRASH, *command)
+        verdict = self.session(1, self.COORDINATOR_CRASH, "--bug", "groups_loaded_from_first_read",
+                               *command)
+        self.assertIn("group.offsets-survive", violated(verdict))
 
 
 class Lifecycle(Systems):

@@ -65,6 +65,20 @@ assert events.get(timeout=60).type == "CHILD" and other.get_children("/t") == []
 other.stop()
 """
 
+LOGIN = """
+import os
+from kazoo.client import KazooClient
+
+client = KazooClient(os.environ["ZOOKEEPER_CONNECT"], timeout=30)
+client.start(60)
+client.create("/t")
+try:
+    client.add_auth_async("digest", "ann:" + "top-secret"[::-1]).get(timeout=10)
+except Exception:
+    print("rejected", flush=True)
+os._exit(0)
+"""
+
 
 class ZooKeeper(ServeTest):
     def test_kazoo_lists_brokers_keeps_an_offset_and_sees_the_controller_move(self):
@@ -89,6 +103,16 @@ class ZooKeeper(ServeTest):
         verdict = server.verdict()
         self.assertNotIn("was stopped", str(verdict), server.said)
         self.assertEqual(violated(verdict), set())
+        self.assert_replays(server, verdict)
+
+    def test_the_password_of_a_login_is_in_no_file_of_the_session(self):
+        server = self.serve("--set", "cluster.zookeepers=1", "--for", "200s", "--", DEBIAN_PYTHON,
+                            "-c", LOGIN)
+        verdict = server.verdict()
+        self.assertIn("rejected", "".join(server.said))
+        for file in server.run.iterdir():
+            if file.is_file():
+                self.assertNotIn(b"terces-pot", file.read_bytes(), file)
         self.assert_replays(server, verdict)
 
     def test_words_are_answered_and_damaged_frames_end_only_their_connection(self):

@@ -1,5 +1,6 @@
 """leaves_traces.py CASE...: calls those functions, prints "done", and waits to be stopped."""
 
+import itertools
 import os
 import signal
 import sys
@@ -110,6 +111,52 @@ def seeks_and_commits():
     reader = consumer("billing")
     reader.assign([TopicPartition("input", 0, 7)])
     commit(reader, "input", 7)
+
+
+def neglects_a_partition():
+    writer, reader = producer("writer"), consumer("billing")
+    write(writer, "input", 1)
+    write(writer, "busy", 1)
+    reader.subscribe(["input", "busy"])
+    read(reader, 2)
+    reader.pause([TopicPartition("input", 0)])
+    for turn in itertools.count():
+        write(writer, "input", 1)
+        write(writer, "busy", 1)
+        read(reader, 1)
+        time.sleep(0.03)
+        if turn == 20:
+            print("done", flush=True)
+
+
+def shares_client_id(jump):
+    writer = producer("writer")
+    write(writer, "input", 3)
+    readers = [consumer(group, **{"client.id": "shared"}) for group in ("audit", "billing")]
+    for reader in readers:
+        reader.subscribe(["input"])
+    for reader in readers:
+        read(reader, 3)
+    readers[1].pause(readers[1].assignment())
+    time.sleep(0.5)  # The fetch that is on its way ends.
+    write(writer, "input", 5)
+    read(readers[0], 5)
+    readers[1].seek(TopicPartition("input", 0, 3 + jump))
+    readers[1].resume(readers[1].assignment())
+    read(readers[1], 5 - jump)
+    late = consumer("late", **{"client.id": "shared"})
+    late.subscribe(["input"], on_assign=lambda _, all: late.assign([TopicPartition("input", 0, 7)]))
+    read(late, 1)
+    for reader in *readers, late:
+        commit(reader, "input", 8)
+
+
+def shares_client_id_and_reads_all():
+    shares_client_id(0)
+
+
+def shares_client_id_and_jumps():
+    shares_client_id(4)
 
 
 def begins_late():

@@ -1,18 +1,12 @@
-#include "reports/about/ranges.h"
+#include "sim/ranges.h"
 
 #include <algorithm>
 #include <iterator>
 
-namespace assize::reports {
+namespace assize::sim {
 
 std::vector<Ranges::Range> Ranges::add(Range range) {
-    std::vector<Range> added;
-    std::int64_t next = range.begin;
-    for (const Range& known : within(range)) {
-        if (next < known.begin) added.push_back({next, known.begin});
-        next = known.end;
-    }
-    if (next < range.end) added.push_back({next, range.end});
+    std::vector<Range> added = outside(range);
     if (added.empty()) return added;
 
     auto after = ends_.upper_bound(range.begin);
@@ -35,4 +29,30 @@ std::vector<Ranges::Range> Ranges::within(Range range) const {
     return parts;
 }
 
-}  // namespace assize::reports
+Ranges Ranges::without(const Ranges& other) const {
+    Ranges rest;
+    for (const auto& [begin, end] : ends_) {
+        for (const Range& part : other.outside({begin, end})) rest.add(part);
+    }
+    return rest;
+}
+
+std::int64_t Ranges::count() const {
+    std::int64_t numbers = 0;
+    for (const auto& [begin, end] : ends_) numbers += end - begin;
+    return numbers;
+}
+
+/// Returns the parts of a range that are not in the set, in ascending order.
+std::vector<Ranges::Range> Ranges::outside(Range range) const {
+    std::vector<Range> parts;
+    std::int64_t next = range.begin;
+    for (const Range& known : within(range)) {
+        if (next < known.begin) parts.push_back({next, known.begin});
+        next = known.end;
+    }
+    if (next < range.end) parts.push_back({next, range.end});
+    return parts;
+}
+
+}  // namespace assize::sim

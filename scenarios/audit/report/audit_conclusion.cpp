@@ -251,6 +251,11 @@ Conclusion conclusion_of(const AuditResult& result) {
                                    "safe. {} To accept the assumptions, use --allow unchecked.",
                                    fmt::join(result.deployment.questions, " ")));
     }
+    if (conclusion.label == "PASSED" && !result.has_steps() &&
+        !sim::find_by(result.deployment.clients, model::config::Scope::kProducer, &Client::scope))
+        details.insert(details.begin(),
+                       "This holds for producers with Java's defaults, such as acks=all. To test "
+                       "your producers, add their files.");
     std::int64_t runs = 0;
     for (const Row& row : result.rows) runs += row.runs;
     if (runs > 0 && std::ranges::none_of(result.rows, &Row::unchecked) &&

@@ -61,6 +61,7 @@ class Answers(unittest.TestCase):
     def test_three_replicas_with_a_minimum_of_two_pass(self):
         audit = Folder(PROGRAM).audit(str(FILES / "sound.properties"), seed=LONG_FAULTS, runs=1)
         self.assertRegex(audit.done.stdout, "^PASSED: The cluster survives 1[67] of 17 faults")
+        self.assertIn("This holds for producers with Java's defaults", audit.done.stdout)
         self.assertIn("Survived: crash, rolling-restart, consumer-crash,", audit.done.stdout)
         self.assertNotIn("happens after consumer-crash", audit.done.stdout)
         self.assertEqual(audit.cells["consumer-crash", "duplicated"]["concern"], "redelivery")

@@ -193,9 +193,10 @@ void ClientProgress::on_failed_part(const std::string& part, const std::string& 
 }
 
 Findings ClientProgress::findings(Guaranteed guaranteed) const {
-    const Guarantee guarantee{guaranteed, guaranteed == Guaranteed::kYes
-                                              ? "[app] timeout limits the time without progress"
-                                              : "it does not promise that a client makes progress"};
+    const Guarantee guarantee{guaranteed,
+                              guaranteed == Guaranteed::kYes
+                                  ? "[app] timeout limits the time without progress"
+                                  : "Kafka does not guarantee that a client makes progress"};
     Findings found{.property = Property::kAppProgress,
                    .was_tested = !progress_.empty(),
                    .exposure = {{"clients", std::ssize(clients_)}},

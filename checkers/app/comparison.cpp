@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "checkers/app/duplicated_inputs.h"
 #include "checkers/app/results.h"
 #include "checkers/core/checker_assert.h"
 #include "checkers/core/witness.h"
@@ -77,23 +78,6 @@ public:
         return could_read_all_ || !traffic_.fetches_of(input).empty();
     }
 
-    /// Returns true if a real producer may have sent `previous` again as `input`, which has the
-    /// same identity. Its readers may remove such a copy. After a restart, the content can differ,
-    /// for example by a timestamp.
-    bool may_be_resent(const Item& input, const Item& previous) const {
-        const AppHistory& history = traffic_.history;
-        if (!input.send.known() || history.faults().empty() ||
-            history.faults().front().event > input.event || previous.presence != Presence::kPresent)
-            return false;
-        const std::string& name = traffic_.book.sends().producer_name(input.send.producer);
-        const ProducerSetup* producer = traffic_.run.setup().producer(name);
-        if (!producer || !producer->is_real) return false;
-        return traffic_.setup.equal_sends.contains(fmt::format("{}/{}", name, input.send.number)) ||
-               std::ranges::any_of(history.stops(), [&](const AppHistory::Stop& each) {
-                   return previous.event < each.moment.event && each.moment.event < input.event;
-               });
-    }
-
 private:
     /// An application may commit an input after it has stored it for later. Returns true if the
     /// application was stopped before the output of that input was due.
@@ -120,11 +104,15 @@ struct Demand {
     /// The number of records that a consumer may have received. A send that was written twice
     /// counts twice.
     std::int64_t copies = 0;
-    bool is_certain = true;             // True if the final read found all of these sends.
-    std::vector<Item> duplicates = {};  // The copies in the log that repeat an earlier one.
+    bool is_certain = true;  // True if the final read found all of these sends.
+    struct Duplicate {
+        Item copy;
+        Item previous;
+    };
+    std::vector<Duplicate> duplicates = {};  // See may_be_duplicate().
 };
 
-Demand demand_of(Items inputs, const Deadline& deadline) {
+Demand demand_of(Items inputs, const Deadline& deadline, const Traffic& traffic) {
     Demand demand;
     // The last input that may be readable. A send that was written at several offsets has adjacent
     // entries in `inputs`, and must be counted only once.
@@ -133,9 +121,8 @@ Demand demand_of(Items inputs, const Deadline& deadline) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
         if (!may_be_readable(each)) continue;
         const Item* previous = std::exchange(last, &each);
-        if (previous &&
-            (previous->event == each.event || deadline.may_be_resent(each, *previous))) {
-            demand.duplicates.push_back(each);
+        if (previous && may_be_duplicate(each, *previous, traffic)) {
+            demand.duplicates.push_back({each, *previous});
             continue;
         }
         demand.sends += 1;
@@ -146,10 +133,10 @@ Demand demand_of(Items inputs, const Deadline& deadline) {
 }
 
 /// Returns true if an identity occurs twice in the inputs only because of duplicates.
-bool has_unique_identities(Items inputs, const Deadline& deadline) {
+bool has_unique_identities(Items inputs, const Deadline& deadline, const Traffic& traffic) {
     take_front(inputs, Item::kNoIdentity);
     while (!inputs.empty()) {
-        if (demand_of(take_front(inputs, inputs.front().identity), deadline).sends > 1)
+        if (demand_of(take_front(inputs, inputs.front().identity), deadline, traffic).sends > 1)
             return false;
     }
     return true;
@@ -166,7 +153,11 @@ public:
 
     Comparison compare(const std::vector<DeliveryRule>& all) {
         if (delivery_.is_default && !delivery_.group.empty()) drop_before_start();
-        for (const DeliveryRule& other : all) add_share_of(other, all);
+        for (const DeliveryRule& other : all) {
+            add_share_of(other, all);
+            if (must_remove_duplicates_ && sim::contains(other.topics(), delivery_.from))
+                upstream_.push_back(traffic_.inputs_of(other));
+        }
         Items inputs = inputs_, outputs = outputs_;
         const std::int64_t blind_inputs = count_blind(take_front(inputs, Item::kNoIdentity));
         const std::int64_t blind_outputs = count_blind(take_front(outputs, Item::kNoIdentity));
@@ -244,10 +235,22 @@ private:
         const Deadline deadline(other, traffic_, inputs);
         for (Items rest = inputs; !rest.empty();) {
             Share& share = shares_[rest.front().identity];
-            const Demand demand = demand_of(take_front(rest, rest.front().identity), deadline);
+            const Demand demand =
+                demand_of(take_front(rest, rest.front().identity), deadline, traffic_);
             share.least += is_separate && is_first ? demand.due : 0;
             share.most += is_separate ? demand.copies : 0;
         }
+    }
+
+    /// Returns true if a copy must not have its own output. That requires evidence that it is a
+    /// duplicate, such as a single input in the deliveries that lead to this one.
+    bool must_be_removed(const Demand::Duplicate& duplicate) const {
+        std::size_t origins = 0;
+        for (const std::vector<Item>& inputs : upstream_)
+            origins += with_identity(inputs, duplicate.copy.identity).size();
+        return must_remove_duplicates_ &&
+               (origins == 1 ||
+                has_cause_of_duplicate(duplicate.copy, duplicate.previous, traffic_));
     }
 
     /// Returns the number of records whose identity is not known.
@@ -261,14 +264,15 @@ private:
     }
 
     void count(std::int64_t identity, Items inputs, Items outputs) {
-        Demand demand = demand_of(inputs, deadline_);
+        Demand demand = demand_of(inputs, deadline_, traffic_);
         const std::int64_t arrived = std::ranges::count_if(outputs, was_readable);
         const std::int64_t possible = std::ranges::count_if(outputs, may_be_readable);
         const auto shared = shares_.find(identity);
         const Share share = shared == shares_.end() ? Share() : shared->second;
         std::int64_t allowed = demand.copies + share.most;
         const bool is_passed_on = arrived <= allowed;
-        if (must_remove_duplicates_) allowed -= std::ssize(demand.duplicates);
+        std::erase_if(demand.duplicates, [&](const auto& each) { return !must_be_removed(each); });
+        allowed -= std::ssize(demand.duplicates);
         if (delivery_.from.empty()) {
             allowed = std::max<std::int64_t>(1, share.most);
             // If the application reported no accepted IDs, assume that each output has one input.
@@ -308,7 +312,8 @@ private:
                  {outputs.begin(), outputs.end()}};
         if (lost > 0) return add_loss(std::move(one), lost);
         sum_.extra_copies += arrived - allowed;
-        if (is_passed_on && !demand.duplicates.empty()) one.duplicate = demand.duplicates.front();
+        if (is_passed_on && !demand.duplicates.empty())
+            one.duplicate = demand.duplicates.front().copy;
         std::erase_if(one.outputs, [](const Item& each) { return !was_readable(each); });
         CHECKER_ASSERT(one.outputs.size() >= 2, "a repeated input has two outputs");
         auto& first = found_.first_repeated;
@@ -451,9 +456,10 @@ private:
     const std::vector<Item> outputs_;
     const Deadline deadline_;
     const bool must_remove_duplicates_ = delivery_.reads_topic() && !delivery_.keeps_duplicates &&
-                                         has_unique_identities(inputs_, deadline_);
-    std::set<std::string> sources_;         // The input topics that are counted in `shares_`.
-    std::map<std::int64_t, Share> shares_;  // By identity.
+                                         has_unique_identities(inputs_, deadline_, traffic_);
+    std::vector<std::vector<Item>> upstream_;  // The inputs of the deliveries to the input topic.
+    std::set<std::string> sources_;            // The input topics that are counted in `shares_`.
+    std::map<std::int64_t, Share> shares_;     // By identity.
     Comparison found_{{delivery_.from, delivery_.to, delivery_.group,
                        !delivery_.at_most_once   ? "at-least-once"
                        : delivery_.at_least_once ? "exactly-once"

@@ -37,10 +37,9 @@ struct Comparison {
 /// Counts the inputs of a delivery that have no output or too many outputs
 /// (docs/guides/applications.md#declaring-guarantees).
 ///
-/// Each send that wrote an identity to the input requires one output with that identity, unless a
-/// real producer may have sent its record again after a fault. Such a duplicate, or a send that was
-/// written twice, allows a further output only with DeliveryRule::keeps_duplicates, or if the
-/// identities of the input are not unique anyway.
+/// Each send that wrote an identity to the input requires one output with that identity, unless it
+/// may be a duplicate. A duplicate may have its own output with DeliveryRule::keeps_duplicates, if
+/// the identities of the input are not unique anyway, or if there is no evidence that it is one.
 ///
 /// An input without an output counts as lost only if the output can no longer arrive. That is the
 /// case when the group has committed an offset past the input, or when the application has finished

@@ -35,8 +35,8 @@ void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange&
     reader.origin = origin;
     reader.reads_committed = fetched.reads_committed;
     reader.position = fetched.to;
-    reader.counted.add(origin.socket, {fetched.from, fetched.to});
     if (fetched.from == fetched.to) return;
+    reader.counted.add(origin.socket, {fetched.from, fetched.to});
     reader.fetched.add({fetched.from, fetched.to});
     if (fetched.after_last_record > 0) reader.after_last_record = fetched.after_last_record;
     if (fetched.from < std::exchange(reader.last_end, fetched.to)) {
@@ -227,18 +227,18 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
 
 /// Returns the readers of a partition that may belong to the group. A Fetch request names no group,
 /// so this includes every client of the group's programs that is not known to be in another group.
+/// If none of these reads the partition, other programs may fetch for the group, as in Spark.
 std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
     const Group& group, const std::string& partition) const {
-    std::vector<const Reader*> readers;
-    const auto found = partitions_.find(partition);
-    if (found == partitions_.end()) return readers;
-    for (const auto& [client, reader] : found->second.readers) {
-        const auto named = groups_of_.find(client);
-        if (named == groups_of_.end() ? group.copies.contains(client.first)
-                                      : named->second.contains(group.summary.group))
-            readers.push_back(&reader);
+    std::vector<const Reader*> own, others;
+    for (const auto& [client, reader] : sim::value_or_empty(partitions_, partition).readers) {
+        const auto* named = sim::lookup(groups_of_, client);
+        if (named && !named->contains(group.summary.group)) continue;
+        (group.copies.contains(client.first) ? own : others).push_back(&reader);
     }
-    return readers;
+    const auto has_read = [](const Reader* each) { return each->highest > 0; };
+    if (std::ranges::none_of(own, has_read)) own.insert(own.end(), others.begin(), others.end());
+    return own;
 }
 
 sim::Ranges ReadingAccount::not_fetched(const Group& group, const std::string& partition,

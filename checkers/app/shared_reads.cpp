@@ -1,24 +1,13 @@
 #include "checkers/app/shared_reads.h"
 
+#include <algorithm>
 #include <iterator>
-#include <set>
 
 namespace assize::checkers::app {
 
-namespace {
-
-/// Returns the latest offset at which a group with this first commit can have started, and removes
-/// it from the first offsets of the connections, because no other group has used that connection.
-std::int64_t take_latest_start(std::int64_t first_commit, std::multiset<std::int64_t>& starts) {
-    const auto after = starts.upper_bound(first_commit);
-    return after == starts.begin() ? first_commit : starts.extract(std::prev(after)).value();
-}
-
-}  // namespace
-
 void CountedFetches::add(std::uint32_t socket, sim::Ranges::Range offsets) {
-    first_offsets.try_emplace(socket, offsets.begin);
-    if (offsets.begin >= offsets.end) return;
+    sim::Ranges::Range& span = spans.try_emplace(socket, offsets).first->second;
+    span = {std::min(span.begin, offsets.begin), std::max(span.end, offsets.end)};
     if (++steps[offsets.begin] == 0) steps.erase(offsets.begin);
     if (--steps[offsets.end] == 0) steps.erase(offsets.end);
 }
@@ -28,28 +17,34 @@ sim::Ranges fetched_too_rarely(const std::vector<const PassedOffsets*>& groups,
     struct Counts {
         std::int64_t fetches = 0;
         std::int64_t commits = 0;
+        std::int64_t spans = 0;
     };
     std::map<std::int64_t, Counts> steps;
-    std::multiset<std::int64_t> starts;
-    for (const CountedFetches* reader : readers) {
-        for (const auto& [offset, step] : reader->steps) steps[offset].fetches += step;
-        for (const auto& [socket, offset] : reader->first_offsets) starts.insert(offset);
-    }
+    std::int64_t first_commit = INT64_MAX;
     for (const PassedOffsets* group : groups) {
-        sim::Ranges passed = group->after_first;
-        if (const auto first = group->first_commit)
-            passed.add({take_latest_start(*first, starts), *first});
-        for (const auto& [begin, end] : passed.ends()) {
+        first_commit = std::min(first_commit, group->first_commit.value_or(0));
+        for (const auto& [begin, end] : group->after_first.ends()) {
             steps[begin].commits += 1;
             steps[end].commits -= 1;
+        }
+    }
+    for (const CountedFetches* reader : readers) {
+        for (const auto& [offset, step] : reader->steps) steps[offset].fetches += step;
+        // A first commit does not show where its group started. Below all first commits, a group
+        // has therefore passed an offset only if its connection has fetched on both sides of it.
+        for (const auto& [socket, span] : reader->spans) {
+            steps[std::min(span.begin, first_commit)].spans += 1;
+            steps[std::min(span.end, first_commit)].spans -= 1;
         }
     }
     sim::Ranges found;
     Counts sum;
     std::int64_t from = 0;
     for (const auto& [offset, step] : steps) {
-        if (sum.fetches > 0 && sum.fetches < sum.commits) found.add({from, offset});
-        sum = {sum.fetches + step.fetches, sum.commits + step.commits};
+        const std::int64_t due =
+            std::max(sum.commits, std::min<std::int64_t>(sum.spans, std::ssize(groups)));
+        if (sum.fetches > 0 && sum.fetches < due) found.add({from, offset});
+        sum = {sum.fetches + step.fetches, sum.commits + step.commits, sum.spans + step.spans};
         from = offset;
     }
     return found;

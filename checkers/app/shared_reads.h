@@ -14,17 +14,18 @@ namespace assize::checkers::app {
 
 /// The fetches of one client id from one partition.
 struct CountedFetches {
-    /// Called for each fetch, also if the response has no records.
+    /// Requires: `offsets` is not empty.
     void add(std::uint32_t socket, sim::Ranges::Range offsets);
 
     /// The amount by which the number of fetches changes at an offset. It is never 0.
     std::map<std::int64_t, std::int64_t> steps = {};
-    std::map<std::uint32_t, std::int64_t> first_offsets = {};  // By socket.
+    /// The range from the lowest to the highest offset that was fetched, by socket.
+    std::map<std::uint32_t, sim::Ranges::Range> spans = {};
 };
 
 /// The offsets of one partition that the members of one group have committed past.
 struct PassedOffsets {
-    /// Set if a member made the group's first commit, which does not show where the group started.
+    /// Set if a member made the group's first commit.
     std::optional<std::int64_t> first_commit = std::nullopt;
     sim::Ranges after_first = {};
 };

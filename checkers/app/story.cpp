@@ -571,7 +571,8 @@ std::string tell_loss(const Case& lost, const DeliveryRule& delivery, const Traf
     if (!is_in_kafka && delivery.reads_topic() && !delivery.to.empty() && lost.outputs.empty() &&
         !breach_behind(lost, delivery, traffic)) {
         if (const auto forwarded = traffic.forwarded_as(lost.input, delivery))
-            return tell_forwarded_loss(lost, *forwarded, traffic, verdict);
+            return tell_forwarded_loss(lost, *forwarded, traffic, verdict) + ". Otherwise, " +
+                   cause;
     }
     if (is_in_kafka || is_passed_over(lost, delivery, traffic) ||
         !sim::find_by(lost.outputs, Presence::kPresent, &Item::presence))

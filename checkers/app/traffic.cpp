@@ -335,15 +335,25 @@ std::optional<std::string> Traffic::topic_with_postponed_work(const DeliveryRule
 }
 
 std::optional<Item> Traffic::forwarded_as(const Item& input, const DeliveryRule& delivery) const {
+    const auto readers_of = [&](const Item& record) {
+        return history.protocol.readers_of(book.partition_name(record.partition));
+    };
     for (const std::string& topic : topics_read()) {
         if (topic == delivery.from || sim::contains(delivery.topics(), topic)) continue;
-        for (const Item& each : records_in(topic)) {
-            if (each.identity == input.identity && each.presence == Presence::kPresent &&
-                each.event > input.event)
-                return each;
+        const std::vector<Item> records = records_in(topic);
+        for (const Item& each : with_identity(records, input.identity)) {
+            if (each.presence != Presence::kPresent || each.event < fetches_of(input).front().event)
+                continue;
+            const ProducerSetup* producer = producer_of(each);
+            if (producer && producer->is_real && readers_of(each) != readers_of(input)) return each;
         }
     }
     return std::nullopt;
+}
+
+const ProducerSetup* Traffic::producer_of(const Item& item) const {
+    if (!item.send.known()) return nullptr;
+    return run.setup().producer(book.sends().producer_name(item.send.producer));
 }
 
 std::string Traffic::name_of(const Item& item) const {

@@ -184,9 +184,12 @@ public:
     /// committed all records. It may have postponed work there, as in a retry topic. The
     /// input of the delivery does not count.
     std::optional<std::string> topic_with_postponed_work(const DeliveryRule& delivery) const;
-    /// Returns a later record with the identity of `input` in a topic that a real client reads,
-    /// other than the topics of the delivery. The input may have reached its output through it.
+    /// Returns a record with the identity of `input` that a real client has written after it got
+    /// the input, to a topic that another program reads and that is not in the delivery.
+    /// Requires: The input was fetched.
     std::optional<Item> forwarded_as(const Item& input, const DeliveryRule& delivery) const;
+    /// Returns null if the item is no record.
+    const ProducerSetup* producer_of(const Item& item) const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;
 

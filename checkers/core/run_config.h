@@ -68,10 +68,10 @@ struct ProducerSetup {
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real
     /// client, because its requests do not show the other settings.
     bool is_real = false;
-    /// A copy of the application, or a service, that has ended transactions of a real producer.
+    /// A copy of the application, or a service, in which a real producer has run.
     struct Program {
         std::string name;
-        sim::EventId after;  // The last event before the program's first EndTxn request.
+        sim::EventId after;  // The last event before the program's first request for this producer.
         bool operator==(const Program&) const = default;
     };
     std::vector<Program> programs = {};  // A transactional id can move to another program.

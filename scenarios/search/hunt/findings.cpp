@@ -168,7 +168,7 @@ void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outc
     add_violations(result_, outcome);
     const std::string status(to_string(corpus_status_of(corpus_entry, outcome)));
     ++result_.corpus[status];
-    // Runs end in any order, so the first path decides.
+    // Runs end in any order, so take the smallest path.
     std::string& example = result_.corpus_examples[status];
     if (example.empty() || corpus_entry.path < example) example = corpus_entry.path;
     if (outcome.failures.empty()) return;

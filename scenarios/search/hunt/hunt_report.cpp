@@ -1,5 +1,4 @@
 #include "scenarios/search/hunt/hunt_report.h"
-#include "scenarios/serve/app/cost_words.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -23,6 +22,7 @@
 #include "scenarios/search/batch/differences.h"
 #include "scenarios/search/batch/results/plan_comment.h"
 #include "scenarios/search/hunt/fault_map.h"
+#include "scenarios/serve/app/cost_words.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios {

@@ -30,8 +30,8 @@ std::string error_in_response(std::string_view response) {
     const std::size_t list = message.find(", available connectors are");
     if (list == message.npos) return shown_error_line(message);
     return shown_error_line(message.substr(0, list)) +
-           R"(; check connector.class and 'plugins'. A plugin without the manifests of KIP-898 needs )"
-           R"(config = { "plugin.discovery" = "hybrid_warn" })";
+           R"(; check connector.class and 'plugins'. A plugin without the manifests of )"
+           R"(KIP-898 needs config = { "plugin.discovery" = "hybrid_warn" })";
 }
 
 }  // namespace

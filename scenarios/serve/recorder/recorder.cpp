@@ -170,6 +170,9 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                 .enable_idempotence = id.has_value(),
                                 .transactional_id = request.transactional_id.value_or(""),
                                 .is_real = true});
+    if (exchange.program)
+        setup_.producers.back().programs = {
+            {exchange.program->name(), sim::EventId(trace_.size())}};
     known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
     return known;
 }

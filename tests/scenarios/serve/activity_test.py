@@ -69,7 +69,8 @@ class Activity(ServeTest):
     def test_groups_with_one_client_id_must_each_have_fetched_what_they_commit(self):
         self.run_cases("shares_client_id_and_reads_all").stop(INTERRUPTED)
         warning = self.run_cases("shares_client_id_and_jumps").stop(1)["clients"]["warnings"][0]
-        self.assertEqual((warning["group"], warning["records"]), ("audit or billing or late", 4))
+        self.assertEqual((warning["group"], warning["records"]),
+                         ("absent or audit or billing or late", 4))
 
     def test_only_an_idempotent_producer_that_gives_no_retry_is_stuck(self):
         for sequence, retries, status in (0, False, "violated"), (None, False, "undecided"), \

@@ -189,6 +189,45 @@ class SecondProgram(Systems):
         self.assertIn(r"service-mailer had; add by = \"mailer\"", self.done.stdout)
 
 
+class DuplicatedInputs(Systems):
+    COPY = """
+[[topic]]
+name = "orders"
+[[topic]]
+name = "mails"
+[app]
+identity = { orders = "value", mails = "value" }
+delivery = [{ from = "orders", to = "mails", guarantee = "exactly-once", within = "10s" }]
+"""
+
+    def copy(self, exit_code: int, scenario: str, handler: str) -> None:
+        self.session(exit_code, self.COPY + scenario, "--virtual-time", "--", DEBIAN_PYTHON, "-c",
+                     CONSUMER % handler)
+
+    def test_equal_inputs_after_a_fault_of_another_program_are_no_duplicates(self):
+        (self.folder / "load.py").write_text(
+            CONSUMER.partition("%s")[0] + "time.sleep(5)\n"
+            "for each in 'tea', 'milk', 'tea': send('orders', each)\n")
+        self.copy(0, f'load = "{DEBIAN_PYTHON} load.py"\n'
+                     '[[fault]]\nat = "0s"\npause = "app"\nfor = "10ms"\n', MAIL)
+
+    def test_a_resend_of_the_scenario_is_a_duplicate(self):
+        scenario = """
+[[producer]]
+topic = "orders"
+every = "1s"
+records = 3
+value = "{n}"
+config = { "enable.idempotence" = false, "request.timeout.ms" = 1000, retries = 0 }
+resend = {}
+[[fault]]
+at = "0s"
+message = { api = "Produce", side = "response", fate = "drop", count = 1, to = "producer-1" }
+"""
+        self.copy(0, scenario, MAIL_ONCE)
+        self.copy(1, scenario, MAIL)
+
+
 class Transactions(Systems):
     # The second commit is in the second segment of the coordinator's log.
     COORDINATOR_CRASH = """

@@ -113,7 +113,8 @@ class WithoutCommand(Sessions):
         self.assertEqual(done.returncode, 0, done.stderr)
         for name in "biller", "mailer":
             self.assertIn(f"request from service-{name}", done.stdout)
-        self.assertRegex(done.stdout, r"CPU time of the sessions went to .*service-\w+ \(\d+%\)")
+        self.assertRegex((self.folder / "hunt/hunt.html").read_text(),
+                         r"CPU time of the sessions went to .*service-\w+ \(\d+%\)")
 
     def test_a_command_is_needed_for_its_faults_its_plans_and_a_lone_database(self):
         self.session(65, SERVICES + '[[fault]]\ncrash = "app"\nat = "1s"\n' + FEED)

@@ -149,6 +149,11 @@ def shares_client_id(jump):
     read(late, 1)
     for reader in *readers, late:
         commit(reader, "input", 8)
+    idle = consumer("absent", **{"client.id": "shared"})  # It starts at the end.
+    idle.subscribe(["input"], on_assign=lambda _, all: idle.assign([TopicPartition("input", 0, 8)]))
+    while not idle.assignment():
+        idle.poll(0.1)
+    commit(idle, "input", 8)
 
 
 def shares_client_id_and_reads_all():

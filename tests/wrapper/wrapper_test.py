@@ -358,6 +358,7 @@ class Jobs(Tree):
         build = self.tree / "build"
         subprocess.run(**self.command("-S", self.tree, "-B", build, "-G", "Ninja", "-D",
                                       f"Python3_EXECUTABLE={sys.executable}",
+                                      "-D", "CMAKE_CXX_COMPILER=clang++-19",
                                       program=shutil.which("cmake")), check=True)
         rules = (build / "CMakeFiles/rules.ninja").read_text()
         self.assertIn("pool compilers\n  depth = 3\n", rules)

@@ -50,9 +50,9 @@ void ObservedCommits::on_response(const Request& request, const real::ResponseFr
         });
     };
     if (const auto plain = frame.as<model::wire::OffsetCommitResponse>())
-        return add_accepted(*plain, setup_.real_commits);
+        add_accepted(*plain, setup_.real_commits);
     if (const auto added = frame.as<model::wire::TxnOffsetCommitResponse>())
-        return add_accepted(*added, pending_[request.producer]);
+        add_accepted(*added, pending_[request.producer]);
     const auto end = frame.as<model::wire::EndTxnResponse>();
     if (!end || is_error(end->error_code)) return;
     const auto ended = pending_.extract(request.producer);

@@ -445,10 +445,13 @@ std::string caveats_of_markers_for_deleted_topic(bool registers_again, std::int3
     RunConfig setup = usual_with_zookeeper();
     setup.producers[0].transactional_id = "pay";
     ScriptedTrial trial(setup);
-    trial.begin();
+    ScriptedZnodes znodes([&](const auto& event) { trial.tell("zookeeper-1", event); });
+    znodes.start_kafka();
     trial.tell("broker-2",
                model::PartitionMetadataCached{2, 1, "orders", 0, cached_leader, 0, {1}});
-    trial.tell("broker-1", model::TopicDeleted{1, 1, 9, "orders", ScriptedTrial::kTopicId});
+    for (const char* below : {"/partitions/0/state", "/partitions/0", "/partitions", ""})
+        znodes.remove(std::string("/brokers/topics/orders") + below);
+    znodes.commit(1);
     if (registers_again) trial.tell("broker-2", model::BrokerRegistered{2, "", std::nullopt, 7});
     trial.phase(model::Phase::kHealing);
     trial.tell("broker-2", model::TransactionMarkersSent{"pay", 1, 0, 0, true, "orders-0", 1});

@@ -94,7 +94,8 @@ TEST(AuditReport, the_response_is_the_worst_harm_of_the_most_common_fault) {
     EXPECT_EQ(response_line(result),
               "PASSED: The cluster survives 3 of 3 faults, such as one crash and one power loss");
     do_damage(result, 0, Impact::kReadOutage).longest = sim::Duration::seconds(70);
-    EXPECT_EQ(response_line(result), "AT RISK: One crash stops the consumers of 3 topics for 70 s");
+    EXPECT_EQ(response_line(result),
+              "AT RISK: One crash stops the consumers of 3 topics for up to 70 s");
     do_damage(result, 2, Impact::kLost);
     EXPECT_EQ(response_line(result),
               "AT RISK: One lost disk loses acknowledged records of 3 topics");
@@ -116,7 +117,7 @@ TEST(AuditReport, a_common_fault_comes_before_a_rare_one_whose_loss_is_still_nam
     outage.longest = sim::Duration::seconds(70);
     outage.fix = Fix{{{Scope::kBroker, "least", "3", "2"}}, {}, ""};
     EXPECT_EQ(response_line(result),
-              "AT RISK: One lost disk stops the producers of 3 topics for 70 s");
+              "AT RISK: One lost disk stops the producers of 3 topics for up to 70 s");
     EXPECT_SHOWN(audit_text(result), "Acknowledged records are lost after power-loss.");
     EXPECT_SHOWN(audit_text(result), "Fix 1: Use least=2 (now 3)\n");
     EXPECT_SHOWN(audit_text(result), "Fix 2: Use sync=1 (now 0), for rare faults only\n");

@@ -7,6 +7,7 @@
 
 #include <sstream>
 
+#include "scenarios/audit/cluster/assumptions.h"
 #include "scenarios/audit/cluster/small_cluster.h"
 #include "scenarios/audit/read/read_files.h"
 
@@ -329,12 +330,12 @@ server.port: 80
 
 TEST(TopicDescriptionsFile, shows_whether_the_cluster_can_have_eligible_leader_replicas) {
     const auto has_them = [](const std::string& elr) {
-        return deployment_in_texts(
-                   {{"topics.txt",
-                     "Topic: t PartitionCount: 1 ReplicationFactor: 1 Configs:\n"
-                     "\tTopic: t\tPartition: 0\tLeader: 7\tReplicas: 7\tIsr: 7\tElr: " +
-                         elr + "\tLastKnownElr: " + elr + "\n"}})
-            .has_eligible_leaders();
+        const std::string text = fmt::format(
+            "Topic: t PartitionCount: 1 ReplicationFactor: 1 Configs:\n"
+            "\tTopic: t\tPartition: 0\tLeader: 7\tReplicas: 7\tIsr: 7\t"
+            "Elr: {0}\tLastKnownElr: {0}\n",
+            elr);
+        return with_assumptions(deployment_in_texts({{"topics.txt", text}})).has_eligible_leaders();
     };
     EXPECT_TRUE(has_them(""));
     EXPECT_FALSE(has_them("N/A"));
